@@ -9,15 +9,14 @@ import dsim.random.Seed;
 import dsim.sim.Simulation;
 import java.time.Duration;
 
-/**
- * Simulates requests and answers in dsim, over connections. The arguments are the number of clients and of requests for each client. The
- * output is the number of messages and the processor seconds of one simulation, after a warm-up of the JVM.
- */
+/// Simulates requests and answers in dsim, over connections. The arguments are the number of clients and of requests
+/// for each client. The output is the number of messages and the processor seconds of one simulation, after a warm-up
+/// of the JVM.
 public final class OnDsim {
 
     private static final int WARM_UP_RUNS = 15;
 
-    /** One run is too short for the operating system's clock. */
+    /// One run is too short for the operating system's clock.
     private static final int MEASURED_RUNS = 10;
 
     private static final String TEXT = "a text of some forty characters, no more";
@@ -63,7 +62,7 @@ public final class OnDsim {
         return sent;
     }
 
-    /** The server or a client. */
+    /// The server or a client.
     private final class Party implements Actor<Message, NoTimer> {
 
         private final Context<Message, NoTimer> context;

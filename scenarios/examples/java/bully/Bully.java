@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** A member of a Bully election: the highest live one leads. Usage: java Bully ID MEMBERS */
+/// A member of a Bully election: the highest live one leads. Usage: java Bully ID MEMBERS
 public final class Bully {
 
     private static final int BASE_PORT = 6000;
@@ -18,7 +18,7 @@ public final class Bully {
     private final int id;
     private final int members;
 
-    /** A single thread that does everything except receiving, so the fields need no lock. */
+    /// A single thread that does everything except receiving, so the fields need no lock.
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor();
 
     private int leader = NOBODY;
@@ -73,7 +73,7 @@ public final class Bully {
         }
     }
 
-    /** Asks the higher members, and wins unless one of them answers in time. */
+    /// Asks the higher members, and wins unless one of them answers in time.
     private void elect() {
         if (victory == null || victory.isDone()) {
             victory = worker.schedule(this::win, 500, MILLISECONDS);
@@ -111,7 +111,7 @@ public final class Bully {
         }
     }
 
-    /** Returns whether the member was there. */
+    /// Returns whether the member was there.
     private boolean send(int member, Message.Type type) {
         try (Socket socket = new Socket("localhost", BASE_PORT + member);
                 ObjectOutputStream out = new ObjectOutputStream(socket.getOutputStream())) {

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
-/** Implements {@link SimTest}: one invocation for JUnit, which calls the method once for each seed. */
+/// Implements [SimTest]: one invocation for JUnit, which calls the method once for each seed.
 final class SimTestExtension implements TestTemplateInvocationContextProvider {
 
-    /** Selects a single seed: a configuration parameter of JUnit, and so a system property. */
+    /// Selects a single seed: a configuration parameter of JUnit, and so a system property.
     static final String SEED_PROPERTY = "seed";
 
-    /** The variable that selects a seed under Gradle, which passes the environment to tests, but no properties. */
+    /// The variable that selects a seed under Gradle, which passes the environment to tests, but no properties.
     static final String SEED_VARIABLE = "DSIM_TEST_SEED";
 
     private static final int DEFAULT_SEEDS = 100;
@@ -88,7 +88,7 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
             return type == Seed.class || (type == RunResult.class && scenario.isPresent());
         }
 
-        /** A placeholder, replaced for each seed. */
+        /// A placeholder, replaced for each seed.
         @Override
         public @Nullable Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
             if (!parameter.getDeclaringExecutable().equals(context.getRequiredTestMethod())) {

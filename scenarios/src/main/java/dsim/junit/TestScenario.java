@@ -34,13 +34,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * The scenario of a {@link SimTest}.
- *
- * @param definition its text, which can be saved in any directory
- * @param draft the same for editing
- * @param varies whether its programs vary as in a hunt
- */
+/// The scenario of a [SimTest].
+///
+/// @param definition its text, which can be saved in any directory
+/// @param draft the same for editing
+/// @param varies whether its programs vary as in a hunt
 record TestScenario(
         Scenario scenario,
         String definition,
@@ -49,11 +47,9 @@ record TestScenario(
         PlannedFaultsOnly plan,
         Untested untested) {
 
-    /**
-     * Reads a scenario.
-     *
-     * @throws IllegalArgumentException if it is missing or has errors; the message lists all of them
-     */
+    /// Reads a scenario.
+    ///
+    /// @throws IllegalArgumentException if it is missing or has errors; the message lists all of them
     static TestScenario read(Class<?> test, String file, boolean varies, AlgorithmRegistry algorithms) {
         ResourceLoader files = new ResourceLoader() {
             @Override
@@ -100,7 +96,7 @@ record TestScenario(
                 : path;
     }
 
-    /** Judges a seed. The result is empty if the thread is interrupted. */
+    /// Judges a seed. The result is empty if the thread is interrupted.
     Optional<Judgement> judge(Seed seed) {
         TraceSink interruption = _ -> stopIfInterrupted();
         RunResult drawn = new SimulatedRun(withSeed(seed, interruption), interruption)
@@ -110,7 +106,7 @@ record TestScenario(
                 scenario.withSeed(seed), drawn, plan, alone -> new SimulatedRun(alone, interruption).evaluate());
     }
 
-    /** This scenario without its random faults. */
+    /// This scenario without its random faults.
     TestScenario planAlone() {
         ScenarioDraft alone = plan.in(draft);
         return new TestScenario(plan.in(scenario), alone.text(), alone, varies, PlannedFaultsOnly.NONE, untested);
@@ -126,7 +122,7 @@ record TestScenario(
         return scenario.faults().entries().size();
     }
 
-    /** The scenario that a seed runs. The listeners may stop a run that is needed for that. */
+    /// The scenario that a seed runs. The listeners may stop a run that is needed for that.
     Scenario withSeed(Seed seed, TraceSink... listeners) {
         return varies ? AimedFaults.of(scenario.withSeed(seed), listeners) : scenario.withSeed(seed);
     }
@@ -148,7 +144,7 @@ record TestScenario(
         }
     }
 
-    /** Throws an {@link AssertionError} if a check has failed, or a run without random faults is vacuous. */
+    /// Throws an [AssertionError] if a check has failed, or a run without random faults is vacuous.
     void requirePassed(Judgement judgement) {
         RunResult result = judgement.result();
         if (result.outcome() == Status.FAIL) {
@@ -163,7 +159,7 @@ record TestScenario(
         }
     }
 
-    /** Says why a run is vacuous, and what to do. */
+    /// Says why a run is vacuous, and what to do.
     static String lack(RunResult result) {
         return new RunReport(result).document().summary()
                 + result.verdicts().stream()

@@ -2,7 +2,7 @@ package dsim.junit;
 
 import com.google.common.base.Strings;
 
-/** A program with a lost update, which needs a library of the test's class path. */
+/// A program with a lost update, which needs a library of the test's class path.
 public final class Race {
 
     private int count;

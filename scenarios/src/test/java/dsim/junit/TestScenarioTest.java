@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The failure that {@link SimTest} reports for a user's own actor. */
+/// The failure that [SimTest] reports for a user's own actor.
 class TestScenarioTest {
 
     record Config() {}

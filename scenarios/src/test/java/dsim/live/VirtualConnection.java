@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a TCP connection in a {@link VirtualInternet}. All segments of a connection take the same time, so they keep their order. */
+/// One end of a TCP connection in a [VirtualInternet]. All segments of a connection take the same time, so they keep
+/// their order.
 final class VirtualConnection implements OutboundChannel {
 
     private final VirtualInternet internet;
@@ -18,7 +19,7 @@ final class VirtualConnection implements OutboundChannel {
     private final Duration latency;
     private @Nullable Connection connection;
 
-    /** The other end; null until the connection is accepted, and for ever if it is refused. */
+    /// The other end; null until the connection is accepted, and for ever if it is refused.
     private @Nullable VirtualConnection other;
 
     private boolean isOver;
@@ -31,7 +32,7 @@ final class VirtualConnection implements OutboundChannel {
         process.onExit(this::finish);
     }
 
-    /** Connects to the socket that a node's connection names. */
+    /// Connects to the socket that a node's connection names.
     static VirtualConnection open(
             VirtualInternet internet, VirtualProcess process, LiveNode node, Connection connection) {
         VirtualConnection caller = new VirtualConnection(internet, process, node, internet.drawLatency());

@@ -10,14 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 
-/** The clock and the network that connect several {@link VirtualProcess}es. The network delays bytes by 1 to 5 ms, and loses none. */
+/// The clock and the network that connect several [VirtualProcess]es. The network delays bytes by 1 to 5 ms, and loses
+/// none.
 public final class VirtualInternet {
 
     private static final Instant BEGINNING = Instant.parse("2026-01-01T09:00:00Z");
 
     private record Task(long nanos, long order, Runnable work) {}
 
-    /** A node that listens at an address, and its process. */
+    /// A node that listens at an address, and its process.
     record Listener(VirtualProcess process, LiveNode node) {}
 
     private final PriorityQueue<Task> tasks =
@@ -36,12 +37,12 @@ public final class VirtualInternet {
         return BEGINNING.plusNanos(nanos);
     }
 
-    /** Runs a task after a delay. */
+    /// Runs a task after a delay.
     public void after(Duration delay, Runnable work) {
         at(nanos + delay.toNanos(), work);
     }
 
-    /** Lets time pass, and runs the tasks that become due. */
+    /// Lets time pass, and runs the tasks that become due.
     public void pass(Duration time) {
         long end = nanos + time.toNanos();
         while (!tasks.isEmpty() && tasks.element().nanos() <= end) {
@@ -64,7 +65,7 @@ public final class VirtualInternet {
         return latencies.between(Duration.ofMillis(1), Duration.ofMillis(5));
     }
 
-    /** A port for an outgoing connection, from the range that Linux uses. */
+    /// A port for an outgoing connection, from the range that Linux uses.
     int ephemeralPort() {
         return 32768 + usedPorts++ % 28000;
     }

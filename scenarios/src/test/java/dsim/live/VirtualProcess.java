@@ -23,10 +23,8 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A process with one live node, in virtual time. It runs the same {@link LiveNode} as a {@link LiveHost}, with the same codecs, but a {@link
- * VirtualInternet} takes the place of the sockets and the clock.
- */
+/// A process with one live node, in virtual time. It runs the same [LiveNode] as a [LiveHost], with the same codecs,
+/// but a [VirtualInternet] takes the place of the sockets and the clock.
 public final class VirtualProcess implements IoDriver, HostControl<Input.Planned> {
 
     private final VirtualInternet internet;
@@ -47,7 +45,7 @@ public final class VirtualProcess implements IoDriver, HostControl<Input.Planned
         this.startNanos = internet.nanos();
     }
 
-    /** Starts the node. It listens at its address, unless the port is 0. */
+    /// Starts the node. It listens at its address, unless the port is 0.
     @SuppressWarnings("unchecked") // factory and transport of a node have the same message type
     public void start(
             String name,
@@ -65,18 +63,18 @@ public final class VirtualProcess implements IoDriver, HostControl<Input.Planned
         step(node::start);
     }
 
-    /** Gives the node a storage, before its start. */
+    /// Gives the node a storage, before its start.
     @SuppressWarnings("unchecked") // the requests are messages of the node's actor
     public void use(Storage<?> disk) {
         storage = Optional.of((Storage<Object>) disk);
     }
 
-    /** Stops the process for a time, as SIGSTOP does. Its inputs wait until then. */
+    /// Stops the process for a time, as SIGSTOP does. Its inputs wait until then.
     public void suspend(Duration time) {
         wakesAtNanos = internet.nanos() + time.toNanos();
     }
 
-    /** Ends the process as Ctrl-C does: the operating system closes its connections. */
+    /// Ends the process as Ctrl-C does: the operating system closes its connections.
     public LiveSummary exit() {
         step(node()::fireFinalTimer);
         isAlive = false;
@@ -96,7 +94,7 @@ public final class VirtualProcess implements IoDriver, HostControl<Input.Planned
         onExit.add(closing);
     }
 
-    /** Gives the node an input, with the time since the start of the process. */
+    /// Gives the node an input, with the time since the start of the process.
     void step(LongConsumer input) {
         if (internet.nanos() < wakesAtNanos) {
             internet.at(wakesAtNanos, () -> step(input));

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
 
-/** An immutable sequence of bytes. Messages use it instead of an array. */
+/// An immutable sequence of bytes. Messages use it instead of an array.
 public final class ByteString {
 
     private static final ByteString EMPTY = new ByteString(new byte[0]);
 
-    /** Reads 8 bytes at a time. */
+    /// Reads 8 bytes at a time.
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final byte[] bytes;
@@ -26,26 +26,22 @@ public final class ByteString {
         return EMPTY;
     }
 
-    /** A copy of the given bytes. */
+    /// A copy of the given bytes.
     public static ByteString of(byte... bytes) {
         return bytes.length == 0 ? EMPTY : new ByteString(bytes.clone());
     }
 
-    /**
-     * A copy of a part of the given bytes.
-     *
-     * @throws IndexOutOfBoundsException if the part is not inside
-     */
+    /// A copy of a part of the given bytes.
+    ///
+    /// @throws IndexOutOfBoundsException if the part is not inside
     public static ByteString of(byte[] bytes, int from, int length) {
         Objects.checkFromIndexSize(from, length, bytes.length);
         return length == 0 ? EMPTY : new ByteString(Arrays.copyOfRange(bytes, from, from + length));
     }
 
-    /**
-     * Reads hexadecimal digits, two for each byte, lower or upper case.
-     *
-     * @throws IllegalArgumentException if the text is not of that form
-     */
+    /// Reads hexadecimal digits, two for each byte, lower or upper case.
+    ///
+    /// @throws IllegalArgumentException if the text is not of that form
     public static ByteString ofHex(String digits) {
         return new ByteString(HexFormat.of().parseHex(digits));
     }
@@ -54,30 +50,26 @@ public final class ByteString {
         return bytes.length;
     }
 
-    /**
-     * The byte at an index.
-     *
-     * @throws IndexOutOfBoundsException if the index is out of range
-     */
+    /// The byte at an index.
+    ///
+    /// @throws IndexOutOfBoundsException if the index is out of range
     public byte at(int index) {
         return bytes[index];
     }
 
-    /** A copy of the bytes. */
+    /// A copy of the bytes.
     public byte[] toByteArray() {
         return bytes.clone();
     }
 
-    /**
-     * Writes the bytes into an array, from an index on.
-     *
-     * @throws IndexOutOfBoundsException if they do not fit
-     */
+    /// Writes the bytes into an array, from an index on.
+    ///
+    /// @throws IndexOutOfBoundsException if they do not fit
     public void copyTo(byte[] target, int from) {
         System.arraycopy(bytes, 0, target, from, bytes.length);
     }
 
-    /** Adds the bytes to the state of a hash. */
+    /// Adds the bytes to the state of a hash.
     public long addTo(long hash) {
         long state = hash;
         int at = 0;
@@ -94,7 +86,7 @@ public final class ByteString {
         return Mix.step(state, word);
     }
 
-    /** Lower case hexadecimal digits, two for each byte. */
+    /// Lower case hexadecimal digits, two for each byte.
     public String toHex() {
         return HexFormat.of().formatHex(bytes);
     }

@@ -3,36 +3,31 @@ package dsim.actor;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * The true cause of a failed live connection, where the {@link DisconnectReason} alone would mislead the user. For
- * example, the reason is {@code REFUSED} also if this machine has no network. Actors decide by the reason, and show the
- * cause.
- *
- * @param detail what the operating system or the peer has said, as one short line; may be empty
- * @param retryAfter how long the peer has asked its client to wait, or zero
- */
+/// The true cause of a failed live connection, where the [DisconnectReason] alone would mislead the user. For example,
+/// the reason is `REFUSED` also if this machine has no network. Actors decide by the reason, and show the cause.
+///
+/// @param detail what the operating system or the peer has said, as one short line; may be empty
+/// @param retryAfter how long the peer has asked its client to wait, or zero
 public record DisconnectCause(Kind kind, String detail, Duration retryAfter) {
 
     public DisconnectCause(Kind kind, String detail) {
         this(kind, detail, Duration.ZERO);
     }
 
-    /**
-     * The kinds of causes. Recordings contain their names, and the descriptions that actors have emitted, so neither
-     * may change.
-     */
+    /// The kinds of causes. Recordings contain their names, and the descriptions that actors have emitted, so neither
+    /// may change.
     public enum Kind {
-        /** This machine has no route to the network of the peer. */
+        /// This machine has no route to the network of the peer.
         NO_ROUTE(
                 "the network is unreachable",
                 "This machine has no route to that address. Check its network connection, and use IPv6 only if your network has it"),
 
-        /** A router, or this machine, cannot find the host of the peer. */
+        /// A router, or this machine, cannot find the host of the peer.
         NO_HOST(
                 "no route to the host",
                 "Check the address, whether that machine is on, and whether a firewall rejects the packets"),
 
-        /** The operating system has turned down the attempt for another reason, which the detail names. */
+        /// The operating system has turned down the attempt for another reason, which the detail names.
         NOT_SENT("this machine could not open the connection", "Check the address, and the firewall of this machine"),
 
         UNTRUSTED_CERTIFICATE(
@@ -54,7 +49,7 @@ public record DisconnectCause(Kind kind, String detail, Duration retryAfter) {
                 "the server does not answer as a WebSocket",
                 "Check the path of the URL, and whether it needs ws:// or wss://"),
         OVERSIZE("a message was too large", "Check the URL"),
-        /** The connection was open, but it was closed or reset before the server had answered. */
+        /// The connection was open, but it was closed or reset before the server had answered.
         HANDSHAKE_CUT(
                 "the connection was cut during the handshake",
                 "A filter in your network may block this service, so try another network. Also check whether the URL needs ws:// or wss://");
@@ -67,23 +62,23 @@ public record DisconnectCause(Kind kind, String detail, Duration retryAfter) {
             this.advice = advice;
         }
 
-        /** The failure, as a clause. */
+        /// The failure, as a clause.
         public String description() {
             return description;
         }
 
-        /** The advice for the user, without the last full stop. */
+        /// The advice for the user, without the last full stop.
         public String advice() {
             return advice;
         }
     }
 
-    /** The failure, as a clause with the detail. */
+    /// The failure, as a clause with the detail.
     public String description() {
         return detail.isEmpty() ? kind.description : kind.description + " (" + detail + ")";
     }
 
-    /** The description of the cause, or else of the reason. */
+    /// The description of the cause, or else of the reason.
     public static String describe(DisconnectReason reason, Optional<DisconnectCause> cause) {
         return cause.map(DisconnectCause::description).orElse(reason.description());
     }

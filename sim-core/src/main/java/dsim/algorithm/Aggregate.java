@@ -7,24 +7,22 @@ import dsim.trace.TraceSink;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * State that several metrics, checks and roles of a run share. It exists once in each run and receives every event
- * before they do.
- *
- * @param <S> collects the events
- */
+/// State that several metrics, checks and roles of a run share. It exists once in each run and receives every event
+/// before they do.
+///
+/// @param <S> collects the events
 public final class Aggregate<S extends TraceSink> {
-    /** The client requests of all algorithms of a run. */
+    /// The client requests of all algorithms of a run.
     public static final Aggregate<Requests> REQUESTS = new Aggregate<>(Requests::new);
 
     private final Function<SharedAggregates, S> create;
 
-    /** An aggregate of events only. */
+    /// An aggregate of events only.
     public Aggregate(Supplier<S> create) {
         this(_ -> create.get());
     }
 
-    /** An aggregate that uses others of the same run. */
+    /// An aggregate that uses others of the same run.
     public Aggregate(Function<SharedAggregates, S> create) {
         this.create = create;
     }
@@ -33,7 +31,7 @@ public final class Aggregate<S extends TraceSink> {
         return create.apply(others);
     }
 
-    /** A metric of its state. */
+    /// A metric of its state.
     public MetricDefinition metric(
             String name, MetricDefinition.Unit unit, String doc, Function<S, Measurement> state) {
         return new MetricDefinition(name, doc, unit, run -> {

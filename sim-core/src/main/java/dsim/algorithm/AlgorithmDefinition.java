@@ -41,10 +41,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * An {@link Algorithm} as dsim reads it. A shipped algorithm that needs an internal setting begins its description with
- * {@link #named} of this class.
- */
+/// An [Algorithm] as dsim reads it. A shipped algorithm that needs an internal setting begins its description with
+/// [#named] of this class.
 public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm<C, M, T> {
 
     private final Builder<C, M, T> parts;
@@ -82,18 +80,18 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return ImmutableList.<CheckDefinition<C>>builder().addAll(own).add(done).build();
     }
 
-    /** Returns the definition behind a description. */
+    /// Returns the definition behind a description.
     public static <C extends Record, M, T> AlgorithmDefinition<C, M, T> of(Algorithm<C, M, T> algorithm) {
         return (AlgorithmDefinition<C, M, T>) algorithm;
     }
 
-    /** Like the method of {@link Algorithm}, but the builder also has the internal settings. */
+    /// Like the method of [Algorithm], but the builder also has the internal settings.
     public static <C extends Record, M, T> Builder<C, M, T> named(
             String name, Class<C> config, Class<M> messages, Function<GroupContext<C>, ActorFactory<M, T>> actor) {
         return new Builder<>(name, config, messages, actor);
     }
 
-    /** Like the method of {@link Algorithm}, but the builder also has the internal settings. */
+    /// Like the method of [Algorithm], but the builder also has the internal settings.
     public static <C extends Record, M, T> Builder<C, M, T> named(
             String name,
             Class<C> config,
@@ -112,7 +110,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return parts.summary;
     }
 
-    /** The shortest {@code nodes:} section that runs it. */
+    /// The shortest `nodes:` section that runs it.
     public String example() {
         return parts.example;
     }
@@ -125,12 +123,12 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return parts.identity;
     }
 
-    /** The types of its messages, as reports and faults name them. */
+    /// The types of its messages, as reports and faults name them.
     public ImmutableSortedSet<String> messageTypes() {
         return MessageTypes.names(parts.messages);
     }
 
-    /** Whether a run can show further {@link #messageTypes}. */
+    /// Whether a run can show further [#messageTypes].
     public boolean hasOpenMessageTypes() {
         return MessageTypes.areOpen(parts.messages);
     }
@@ -139,20 +137,18 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return assumptions;
     }
 
-    /**
-     * Returns the faults that a group tolerates, given its configuration and the number of all nodes that run this
-     * algorithm.
-     */
+    /// Returns the faults that a group tolerates, given its configuration and the number of all nodes that run this
+    /// algorithm.
     public Tolerance tolerance(Record group, int nodes) {
         return parts.tolerance.apply(parts.config.cast(group), nodes);
     }
 
-    /** Returns the nodes that the algorithm needs to make progress. */
+    /// Returns the nodes that the algorithm needs to make progress.
     public Optional<Quorum<C>> quorum() {
         return parts.quorum;
     }
 
-    /** Returns the declared corrections of this algorithm, the oldest first. */
+    /// Returns the declared corrections of this algorithm, the oldest first.
     public ImmutableList<Revision> revisions() {
         return revisions;
     }
@@ -161,7 +157,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return parts.actor.apply(group);
     }
 
-    /** Returns the transport of the nodes that have a configuration. Equal configurations get the same object. */
+    /// Returns the transport of the nodes that have a configuration. Equal configurations get the same object.
     public Transport<M> transport(C config) {
         return parts.transport.apply(config);
     }
@@ -174,10 +170,8 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return parts.deadlines.apply(config);
     }
 
-    /**
-     * Whether its nodes accept connections. Live, a node that does not has no port of its own, unless it sends
-     * datagrams.
-     */
+    /// Whether its nodes accept connections. Live, a node that does not has no port of its own, unless it sends
+    /// datagrams.
     public boolean isListening() {
         return parts.isListening;
     }
@@ -190,17 +184,17 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return actions;
     }
 
-    /** The conditions that {@code expect:} can name. */
+    /// The conditions that `expect:` can name.
     public ImmutableList<CheckDefinition<C>> checks() {
         return checks;
     }
 
-    /** The data that {@code linearizable:} can name. */
+    /// The data that `linearizable:` can name.
     public Optional<Linearizable.Model> history() {
         return parts.history;
     }
 
-    /** The numbers that {@code measure:} and {@code expect:} can name. */
+    /// The numbers that `measure:` and `expect:` can name.
     public ImmutableList<MetricDefinition> metrics() {
         return metrics;
     }
@@ -213,47 +207,43 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return liveModes;
     }
 
-    /** The observers of a run. The caller passes the events to them, and to the aggregates that they have asked for. */
+    /// The observers of a run. The caller passes the events to them, and to the aggregates that they have asked for.
     public ImmutableMap<String, ReportObserver> reportObservers(Deployment<C> run, SharedAggregates aggregates) {
         return ImmutableMap.copyOf(Maps.transformValues(reportObservers, each -> each.apply(run, aggregates)));
     }
 
-    /**
-     * Why nodes cannot run: a sentence for the user, without a full stop; empty if they can.
-     *
-     * @param group the configuration of a group
-     * @param nodes the number of nodes in all groups that run the algorithm
-     */
+    /// Why nodes cannot run: a sentence for the user, without a full stop; empty if they can.
+    ///
+    /// @param group the configuration of a group
+    /// @param nodes the number of nodes in all groups that run the algorithm
     public Optional<String> problem(Record group, int nodes) {
         return parts.problem.apply(parts.config.cast(group), nodes);
     }
 
-    /** The statements that apply to a run, to be read when the aggregates have received its events. */
+    /// The statements that apply to a run, to be read when the aggregates have received its events.
     public Supplier<ImmutableList<String>> theory(Deployment<C> run, SharedAggregates aggregates) {
         return parts.theory.apply(run, aggregates);
     }
 
-    /** Creates the tracker of one run; empty if the algorithm has no client requests. */
+    /// Creates the tracker of one run; empty if the algorithm has no client requests.
     public Optional<RequestTracker> requestTracker() {
         return parts.requests
                 .map(Supplier::get)
                 .or(() -> actions.isEmpty() ? Optional.empty() : Optional.of(RequestTracker.ofOperations()));
     }
 
-    /** See {@link Builder#timeout}. */
+    /// See [Builder#timeout].
     public Optional<Duration> timeout(String metric, Record group) {
         return Optional.ofNullable(parts.timeouts.get(metric)).map(timeout -> timeout.apply(parts.config.cast(group)));
     }
 
-    /** See {@link Builder#sameForAllSeeds}. */
+    /// See [Builder#sameForAllSeeds].
     public Optional<String> sameForAllSeeds(Record group) {
         return parts.sameForAllSeeds.apply(parts.config.cast(group));
     }
 
-    /**
-     * Creates a narrator for a run. It sees every event and returns a sentence where the algorithm has something to
-     * say, without a full stop.
-     */
+    /// Creates a narrator for a run. It sees every event and returns a sentence where the algorithm has something to
+    /// say, without a full stop.
     public Function<TraceEvent, Optional<String>> narrator() {
         return parts.narrator.map(Supplier::get).orElse(_ -> Optional.empty());
     }
@@ -262,7 +252,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return parts.narrator.isPresent();
     }
 
-    /** See {@link Builder#appearances}. */
+    /// See [Builder#appearances].
     public Function<TraceEvent, Map<Address, Appearance>> appearances(Deployment<C> run) {
         return parts.appearances.apply(run);
     }
@@ -271,17 +261,17 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return parts.details.apply(event);
     }
 
-    /** Creates the parts of one node's result, given the identities of all nodes. */
+    /// Creates the parts of one node's result, given the identities of all nodes.
     public ImmutableList<NodeResult> localResults(Map<Address, Object> identities) {
         return localResults.stream().map(part -> part.apply(identities)).collect(ImmutableList.toImmutableList());
     }
 
-    /** Creates the warnings for the local nodes of a group. */
+    /// Creates the warnings for the local nodes of a group.
     public ImmutableList<LocalWarning> localWarnings(GroupContext<C> group) {
         return localWarnings.stream().map(warning -> warning.apply(group)).collect(ImmutableList.toImmutableList());
     }
 
-    /** See {@link Builder#rejoinsWithoutState}. */
+    /// See [Builder#rejoinsWithoutState].
     public boolean mayLoseState() {
         return parts.mayLoseState;
     }
@@ -291,7 +281,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return parts.answersWithMessages;
     }
 
-    /** See {@link Builder#answer}. */
+    /// See [Builder#answer].
     public String answer(Function<String, Measurement> metricByName) {
         return parts.answer.apply(metricByName);
     }
@@ -301,7 +291,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return name();
     }
 
-    /** The builder with the settings that only dsim's own algorithms use. */
+    /// The builder with the settings that only dsim's own algorithms use.
     public static final class Builder<C extends Record, M, T> extends Algorithm.Builder<C, M, T> {
 
         private final String name;
@@ -387,7 +377,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
             return this;
         }
 
-        /** Declares the nodes that the algorithm needs to make progress. */
+        /// Declares the nodes that the algorithm needs to make progress.
         public Builder<C, M, T> quorum(Quorum<C> needed) {
             quorum = Optional.of(needed);
             return this;
@@ -456,16 +446,14 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
             return check(word, doc, (run, _) -> condition.apply(run));
         }
 
-        /**
-         * A condition on aggregates of the run, which receive each event before it does ({@link Condition#reading}).
-         */
+        /// A condition on aggregates of the run, which receive each event before it does ([Condition#reading]).
         public Builder<C, M, T> check(
                 String word, String doc, BiFunction<Deployment<C>, SharedAggregates, Condition> condition) {
             checks.add(new CheckDefinition<>(word, doc, condition));
             return this;
         }
 
-        /** A condition that declares how scenarios should use it. */
+        /// A condition that declares how scenarios should use it.
         public Builder<C, M, T> check(
                 String word,
                 String doc,
@@ -474,7 +462,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
             return check(word, doc, (run, _) -> condition.apply(run), traits);
         }
 
-        /** A condition on aggregates that declares how scenarios should use it. */
+        /// A condition on aggregates that declares how scenarios should use it.
         public Builder<C, M, T> check(
                 String word,
                 String doc,
@@ -524,7 +512,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
             return command(Command.SERVE, word, summary, settings);
         }
 
-        /** Adds a command like {@link #live} or {@link #serve}. Its settings may be internal. */
+        /// Adds a command like [#live] or [#serve]. Its settings may be internal.
         public Builder<C, M, T> command(
                 Command command,
                 String word,
@@ -543,7 +531,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
             return this;
         }
 
-        /** Adds sections to the report like {@link #report}, from an observer that reads the shared aggregates. */
+        /// Adds sections to the report like [#report], from an observer that reads the shared aggregates.
         public Builder<C, M, T> reportOfAggregates(String word, Function<SharedAggregates, ReportObserver> observer) {
             reportObservers.put(word, (run, aggregates) -> observer.apply(aggregates.knowing(config, run.groups())));
             return this;
@@ -560,13 +548,13 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
             return localResult(_ -> perStart.get());
         }
 
-        /** Adds a part of a node's result that needs the identities of all nodes. */
+        /// Adds a part of a node's result that needs the identities of all nodes.
         public Builder<C, M, T> localResult(Function<Map<Address, Object>, NodeResult> perStart) {
             localResults.add(perStart);
             return this;
         }
 
-        /** Adds a warning to {@code live run --only}. */
+        /// Adds a warning to `live run --only`.
         public Builder<C, M, T> localWarning(Function<GroupContext<C>, LocalWarning> perGroup) {
             localWarnings.add(perGroup);
             return this;
@@ -578,7 +566,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
             return this;
         }
 
-        /** Declares that a node that has lost its persisted state safely joins like a new node. */
+        /// Declares that a node that has lost its persisted state safely joins like a new node.
         public Builder<C, M, T> rejoinsWithoutState() {
             mayLoseState = true;
             return this;
@@ -595,11 +583,9 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
             return observedTheory((run, _) -> () -> statements.apply(run));
         }
 
-        /**
-         * Sets predictions like {@link #theory}, whose conditions depend on what happens in the run.
-         *
-         * @param statements asks for its aggregates before the run; its result is read after the run
-         */
+        /// Sets predictions like [#theory], whose conditions depend on what happens in the run.
+        ///
+        /// @param statements asks for its aggregates before the run; its result is read after the run
         public Builder<C, M, T> observedTheory(
                 BiFunction<Deployment<C>, SharedAggregates, Supplier<ImmutableList<String>>> statements) {
             theory = statements;
@@ -653,7 +639,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
             return include(settings);
         }
 
-        /** Applies shared settings like {@link #with}. They may be internal. */
+        /// Applies shared settings like [#with]. They may be internal.
         public Builder<C, M, T> include(Consumer<? super Builder<C, M, T>> settings) {
             settings.accept(this);
             return this;

@@ -8,34 +8,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/**
- * The look of a node in the player and in animations: a label, and optional parts. Immutable; a method with parameters
- * returns a copy with that part, and the one without returns the part.
- *
- * <pre>{@code
- * Appearance.of("follows p7").group("followers of p7", Meaning.SETTLED).pointer(leader)
- * }</pre>
- *
- * <p>An address that is no node, such as the address of a key, can have an appearance too. It is a mark on the ring if
- * it has a {@link #turn}. If it has only a {@link #path}, its label stands in the middle of the picture. If it has
- * neither, its first {@linkplain #tables table} is a card below the nodes. The cards form a chain, in which a card
- * without a {@link #pointer} has a broken link.
- *
- * @see Algorithm.Builder#appearances
- */
+/// The look of a node in the player and in animations: a label, and optional parts. Immutable; a method with parameters
+/// returns a copy with that part, and the one without returns the part.
+///
+/// ```java
+/// Appearance.of("follows p7").group("followers of p7", Meaning.SETTLED).pointer(leader)
+/// ```
+///
+/// An address that is no node, such as the address of a key, can have an appearance too. It is a mark on the ring if it
+/// has a [#turn]. If it has only a [#path], its label stands in the middle of the picture. If it has neither, its first
+/// [table][#tables] is a card below the nodes. The cards form a chain, in which a card without a [#pointer] has a
+/// broken link.
+///
+/// @see Algorithm.Builder#appearances
 public final class Appearance {
 
-    /** The kind of state that the nodes of a group are in. Each meaning has the same colour on every page. */
+    /// The kind of state that the nodes of a group are in. Each meaning has the same colour on every page.
     public enum Meaning {
-        /** The node has a privilege, such as a lock. Green, like the holder of a role. */
+        /// The node has a privilege, such as a lock. Green, like the holder of a role.
         LEADING,
-        /** The node has reached its goal, or follows a leader. Blue. */
+        /// The node has reached its goal, or follows a leader. Blue.
         SETTLED,
-        /** The node has not reached its goal yet: it elects, downloads, waits or lags behind. Yellow. */
+        /// The node has not reached its goal yet: it elects, downloads, waits or lags behind. Yellow.
         PENDING,
-        /** The node or mark stands out, such as a clock that is ahead, or the latest lookup. Pink. */
+        /// The node or mark stands out, such as a clock that is ahead, or the latest lookup. Pink.
         NOTABLE,
-        /** The node takes no part. Grey, like a node that is down. */
+        /// The node takes no part. Grey, like a node that is down.
         ABSENT
     }
 
@@ -63,7 +61,7 @@ public final class Appearance {
         this.label = label;
     }
 
-    /** A node with a few words beside it; they may be empty. */
+    /// A node with a few words beside it; they may be empty.
     public static Appearance of(String label) {
         return new Appearance(label);
     }
@@ -95,7 +93,7 @@ public final class Appearance {
         return label;
     }
 
-    /** Fills the node from below: 0 or less is empty, 1 or more is full. */
+    /// Fills the node from below: 0 or less is empty, 1 or more is full.
     public Appearance share(double filled) {
         Appearance copy = copy();
         copy.share = filled > 0 ? Math.min(1, filled) : 0;
@@ -106,7 +104,7 @@ public final class Appearance {
         return share;
     }
 
-    /** Colours the node. Nodes with the same words have the same colour, and the legend counts them. */
+    /// Colours the node. Nodes with the same words have the same colour, and the legend counts them.
     public Appearance group(String words) {
         Appearance copy = copy();
         copy.group = words;
@@ -115,7 +113,7 @@ public final class Appearance {
         return copy;
     }
 
-    /** Like {@link #group(String)}, but the meaning chooses the colour. */
+    /// Like [#group(String)], but the meaning chooses the colour.
     public Appearance group(String words, Meaning ofWords) {
         Appearance copy = group(words);
         copy.meaning = Optional.of(ofWords);
@@ -130,7 +128,7 @@ public final class Appearance {
         return group;
     }
 
-    /** Assigns a colour like {@link #group(String)}, and highlights the state as wrong. */
+    /// Assigns a colour like [#group(String)], and highlights the state as wrong.
     public Appearance wrong(String words) {
         Appearance copy = group(words);
         copy.isWrong = true;
@@ -141,7 +139,7 @@ public final class Appearance {
         return isWrong;
     }
 
-    /** Draws an arrow to another node, such as a leader or a successor. */
+    /// Draws an arrow to another node, such as a leader or a successor.
     public Appearance pointer(Address node) {
         Appearance copy = copy();
         copy.pointer = Optional.of(node);
@@ -152,11 +150,9 @@ public final class Appearance {
         return pointer;
     }
 
-    /**
-     * Places it on a ring. A node has its last place throughout the run, and a mark moves.
-     *
-     * @param share of a full turn, clockwise from the top
-     */
+    /// Places it on a ring. A node has its last place throughout the run, and a mark moves.
+    ///
+    /// @param share of a full turn, clockwise from the top
     public Appearance turn(double share) {
         Appearance copy = copy();
         copy.turn = OptionalDouble.of(Double.isFinite(share) ? share - Math.floor(share) : 0);
@@ -167,7 +163,7 @@ public final class Appearance {
         return turn;
     }
 
-    /** Draws bold arrows from each of some nodes or marks to the next, such as the way of a lookup. */
+    /// Draws bold arrows from each of some nodes or marks to the next, such as the way of a lookup.
     public Appearance path(List<Address> stops) {
         Appearance copy = copy();
         copy.path = ImmutableList.copyOf(stops);
@@ -178,7 +174,7 @@ public final class Appearance {
         return path;
     }
 
-    /** Writes a few words on each arrow of the {@link #path}, in the order of the arrows. */
+    /// Writes a few words on each arrow of the [#path], in the order of the arrows.
     public Appearance pathLabels(List<String> words) {
         Appearance copy = copy();
         copy.pathLabels = ImmutableList.copyOf(words);
@@ -189,14 +185,12 @@ public final class Appearance {
         return pathLabels;
     }
 
-    /**
-     * Gives the node a row of cells, such as a log. The rows of all nodes are aligned, and equal texts have the same
-     * colour.
-     *
-     * @param title what the cells and their marking mean
-     * @param texts of at most four characters each
-     * @param markedCount how many of the first cells are filled
-     */
+    /// Gives the node a row of cells, such as a log. The rows of all nodes are aligned, and equal texts have the same
+    /// colour.
+    ///
+    /// @param title what the cells and their marking mean
+    /// @param texts of at most four characters each
+    /// @param markedCount how many of the first cells are filled
     public Appearance cells(String title, List<String> texts, int markedCount) {
         Appearance copy = copy();
         copy.cellsTitle = title;
@@ -217,7 +211,7 @@ public final class Appearance {
         return marked;
     }
 
-    /** Draws a line to each neighbour in an overlay. A line stays as long as one of its two nodes lists the other. */
+    /// Draws a line to each neighbour in an overlay. A line stays as long as one of its two nodes lists the other.
     public Appearance links(Collection<Address> neighbours) {
         Appearance copy = copy();
         copy.links = ImmutableList.copyOf(neighbours);
@@ -228,9 +222,7 @@ public final class Appearance {
         return links;
     }
 
-    /**
-     * Gives the node small tables, such as its routing table. The player shows them when the reader selects the node.
-     */
+    /// Gives the node small tables, such as its routing table. The player shows them when the reader selects the node.
     public Appearance tables(List<Table> state) {
         Appearance copy = copy();
         copy.tables = ImmutableList.copyOf(state);
@@ -241,7 +233,7 @@ public final class Appearance {
         return tables;
     }
 
-    /** Names another program of a live run, for the whole run. Addresses with the same name are drawn as one node. */
+    /// Names another program of a live run, for the whole run. Addresses with the same name are drawn as one node.
     public Appearance name(String program) {
         Appearance copy = copy();
         copy.name = program;
@@ -252,21 +244,17 @@ public final class Appearance {
         return name;
     }
 
-    /**
-     * Shows the working of a single event, such as the rounds of a calculation. The player steps through these looks
-     * before it shows this appearance. The first stages of all nodes and marks are one step, and so on. A stage's
-     * {@link #news} is the caption of its step.
-     */
+    /// Shows the working of a single event, such as the rounds of a calculation. The player steps through these looks
+    /// before it shows this appearance. The first stages of all nodes and marks are one step, and so on. A stage's
+    /// [#news] is the caption of its step.
     public Appearance stages(List<Appearance> before) {
         Appearance copy = copy();
         copy.stages = ImmutableList.copyOf(before);
         return copy;
     }
 
-    /**
-     * Gives this change a step in the player, although the narration does not mention it. An empty caption adds no
-     * step.
-     */
+    /// Gives this change a step in the player, although the narration does not mention it. An empty caption adds no
+    /// step.
     public Appearance step(String caption) {
         return caption.isEmpty() ? this : stages(List.of(news(caption)));
     }
@@ -275,7 +263,7 @@ public final class Appearance {
         return stages;
     }
 
-    /** Makes this change a chapter to which the player can jump, with a sentence without a full stop. */
+    /// Makes this change a chapter to which the player can jump, with a sentence without a full stop.
     public Appearance news(String sentence) {
         Appearance copy = copy();
         copy.news = sentence;
@@ -286,35 +274,33 @@ public final class Appearance {
         return news;
     }
 
-    /** Gives the player a sentence to show instead of the narration's sentence, for example with rounded numbers. */
+    /// Gives the player a sentence to show instead of the narration's sentence, for example with rounded numbers.
     public Appearance caption(String sentence) {
         Appearance copy = copy();
         copy.caption = sentence;
         return copy;
     }
 
-    /** Internal: empty if the player shows the narration's sentence. */
+    /// Internal: empty if the player shows the narration's sentence.
     public String caption() {
         return caption;
     }
 
-    /**
-     * Gives one of the {@link #stages} a small table, which stands beside the nodes during that step.
-     *
-     * @param markedRow the position of the highlighted row, from 0
-     */
+    /// Gives one of the [#stages] a small table, which stands beside the nodes during that step.
+    ///
+    /// @param markedRow the position of the highlighted row, from 0
     public Appearance sketch(Table table, int markedRow) {
         return sketch(new Sketch.Rows(table, ImmutableList.of(markedRow)));
     }
 
-    /** Internal: gives one of the {@link #stages} a drawing. */
+    /// Internal: gives one of the [#stages] a drawing.
     public Appearance sketch(Sketch drawing) {
         Appearance copy = copy();
         copy.sketch = Optional.of(drawing);
         return copy;
     }
 
-    /** Internal: the drawing of a stage. */
+    /// Internal: the drawing of a stage.
     public Optional<Sketch> sketch() {
         return sketch;
     }

@@ -14,54 +14,46 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
-/**
- * A {@link LiveMode} as dsim reads it.
- *
- * @param <C> the configuration of the algorithm
- * @param <M> its messages
- * @param <O> further options of the command
- */
+/// A [LiveMode] as dsim reads it.
+///
+/// @param <C> the configuration of the algorithm
+/// @param <M> its messages
+/// @param <O> further options of the command
 public final class LiveModeDefinition<C extends Record, M, O extends Record> {
 
-    /** The command above. */
+    /// The command above.
     public enum Command {
-        /** Runs a client or a peer. */
+        /// Runs a client or a peer.
         LIVE,
-        /** Runs a server. */
+        /// Runs a server.
         SERVE
     }
 
-    /**
-     * Another spelling of an option.
-     *
-     * @param name the spelling, without hyphens in front
-     * @param parameter the parameter that it sets
-     * @param value the value that it sets; empty: it is given on the command line
-     * @param doc what it does; empty: what the parameter means
-     */
+    /// Another spelling of an option.
+    ///
+    /// @param name the spelling, without hyphens in front
+    /// @param parameter the parameter that it sets
+    /// @param value the value that it sets; empty: it is given on the command line
+    /// @param doc what it does; empty: what the parameter means
     public record Alias(String name, String parameter, Optional<String> value, String doc) {}
 
-    /**
-     * An option that writes a section of the report to a file.
-     *
-     * @param option its name, without hyphens in front
-     * @param section the key of a {@link dsim.document.Listing}
-     * @param doc what the file contains
-     */
+    /// An option that writes a section of the report to a file.
+    ///
+    /// @param option its name, without hyphens in front
+    /// @param section the key of a [dsim.document.Listing]
+    /// @param doc what the file contains
     public record SectionFile(String option, String section, String doc) {}
 
-    /** A dialect, and the port that is reserved for it. */
+    /// A dialect, and the port that is reserved for it.
     public record DialectPort(String dialect, int port) {}
 
-    /** A report made from a file, without a run. */
+    /// A report made from a file, without a run.
     @FunctionalInterface
     public interface FileReport<O> {
 
-        /**
-         * Makes the report.
-         *
-         * @throws IllegalArgumentException if the file has no such content; the message is shown to the user
-         */
+        /// Makes the report.
+        ///
+        /// @throws IllegalArgumentException if the file has no such content; the message is shown to the user
         Document of(O options, InputFile file, ProgressListener progress);
     }
 
@@ -75,7 +67,7 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
         return parts.command;
     }
 
-    /** Returns the name of the subcommand of {@code live} or {@code serve}. */
+    /// Returns the name of the subcommand of `live` or `serve`.
     public String word() {
         return parts.word;
     }
@@ -96,13 +88,11 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
         return parts.files.build();
     }
 
-    /**
-     * The nodes that run.
-     *
-     * @param options further options as given
-     * @param now the time, in the time zone of the user
-     * @throws IllegalArgumentException if the options contradict each other; the message is shown to the user
-     */
+    /// The nodes that run.
+    ///
+    /// @param options further options as given
+    /// @param now the time, in the time zone of the user
+    /// @throws IllegalArgumentException if the options contradict each other; the message is shown to the user
     public String scenario(O options, ZonedDateTime now) {
         return parts.scenario.apply(options, now);
     }
@@ -111,32 +101,32 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
         return parts.port.applyAsInt(config);
     }
 
-    /** The parameters that have another default in this command, with their values as they are written. */
+    /// The parameters that have another default in this command, with their values as they are written.
     public ImmutableMap<String, String> defaults() {
         return parts.defaults.buildOrThrow();
     }
 
-    /** Returns the parameters in which a host name is replaced by all its addresses. */
+    /// Returns the parameters in which a host name is replaced by all its addresses.
     public ImmutableMap<String, Function<C, ImmutableList<Address>>> addressLists() {
         return parts.addressLists.buildOrThrow();
     }
 
-    /** See {@link Builder#dialectPort}. */
+    /// See [Builder#dialectPort].
     public Optional<DialectPort> dialectPort() {
         return parts.dialectPort;
     }
 
-    /** The parameters that an argument {@linkplain Builder#shorthand stands for}; none for an ordinary value. */
+    /// The parameters that an argument [stands for][Builder#shorthand]; none for an ordinary value.
     public ImmutableMap<String, String> shorthand(String argument) {
         return parts.shorthand.apply(argument);
     }
 
-    /** See {@link Builder#implying}. */
+    /// See [Builder#implying].
     public ImmutableMap<String, String> implied(Map<String, String> chosen) {
         return parts.implied.apply(chosen);
     }
 
-    /** See {@link Builder#expecting}. */
+    /// See [Builder#expecting].
     public Optional<String> expectations(C config) {
         return parts.expectations.apply(config);
     }
@@ -145,7 +135,7 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
         return parts.isIpv4Only;
     }
 
-    /** See {@link Builder#servingIpv4Peers}. */
+    /// See [Builder#servingIpv4Peers].
     public boolean servesIpv4Peers() {
         return parts.servesIpv4Peers;
     }
@@ -162,23 +152,21 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
         return parts.sampleRequest;
     }
 
-    /** Reads messages from a file for {@code --offline}, if the command supports that. */
+    /// Reads messages from a file for `--offline`, if the command supports that.
     public Optional<BiFunction<C, InputFile, MessageFile<M>>> offlineMessages() {
         return parts.offlineMessages;
     }
 
-    /** Makes a report from a file for {@code --offline}, if the command supports that. */
+    /// Makes a report from a file for `--offline`, if the command supports that.
     public Optional<FileReport<O>> offlineReport() {
         return parts.offlineReport;
     }
 
-    /**
-     * Creates the storage of the first node of the main group, if the command replaces the algorithm's storage.
-     *
-     * @param directory the working directory of the user
-     * @throws IllegalArgumentException if the stored data do not suit the options; the message is shown to the user
-     * @throws java.io.UncheckedIOException if a file cannot be read or written
-     */
+    /// Creates the storage of the first node of the main group, if the command replaces the algorithm's storage.
+    ///
+    /// @param directory the working directory of the user
+    /// @throws IllegalArgumentException if the stored data do not suit the options; the message is shown to the user
+    /// @throws java.io.UncheckedIOException if a file cannot be read or written
     public Optional<Storage<M>> storage(O options, Path directory) {
         return parts.storage.map(factory -> factory.apply(options, directory));
     }
@@ -187,12 +175,12 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
         return parts.observer.apply(request);
     }
 
-    /** A new model of the other programs of a run; empty if the mode has none. */
+    /// A new model of the other programs of a run; empty if the mode has none.
     public Optional<LiveModel> model(C config) {
         return parts.model.map(factory -> factory.apply(config));
     }
 
-    /** The builder with the settings that only dsim's own algorithms use. */
+    /// The builder with the settings that only dsim's own algorithms use.
     public static final class Builder<C extends Record, M, O extends Record> extends LiveMode.Builder<C, M, O> {
 
         private final Command command;
@@ -273,43 +261,36 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
             return this;
         }
 
-        /**
-         * Ties a value of {@code --dialect} to the server's port. The port selects the dialect, and with the dialect,
-         * an address needs no port.
-         */
+        /// Ties a value of `--dialect` to the server's port. The port selects the dialect, and with the dialect, an
+        /// address needs no port.
         public Builder<C, M, O> dialectPort(String dialect, int reserved) {
             dialectPort = Optional.of(new DialectPort(dialect, reserved));
             return this;
         }
 
-        /**
-         * Lets an argument stand for values of other parameters, as the name of a service stands for its URL and
-         * protocol.
-         *
-         * @param parameters returns no values for an ordinary argument; the user reads its
-         *     {@link IllegalArgumentException}
-         */
+        /// Lets an argument stand for values of other parameters, as the name of a service stands for its URL and
+        /// protocol.
+        ///
+        /// @param parameters returns no values for an ordinary argument; the user reads its [IllegalArgumentException]
         public Builder<C, M, O> shorthand(Function<String, ImmutableMap<String, String>> parameters) {
             shorthand = parameters;
             return this;
         }
 
-        /**
-         * Derives defaults from the values that the user has chosen, or that dsim tries after a refusal. Both maps
-         * contain values as they are written, by the names of their options.
-         */
+        /// Derives defaults from the values that the user has chosen, or that dsim tries after a refusal. Both maps
+        /// contain values as they are written, by the names of their options.
         public Builder<C, M, O> implying(Function<Map<String, String>, ImmutableMap<String, String>> defaults) {
             implied = defaults;
             return this;
         }
 
-        /** Replaces the scenario's list {@code expect} if the parameters of the main group meet a condition. */
+        /// Replaces the scenario's list `expect` if the parameters of the main group meet a condition.
         public Builder<C, M, O> expecting(Predicate<C> when, String yaml) {
             expectations = config -> when.test(config) ? Optional.of(yaml) : Optional.empty();
             return this;
         }
 
-        /** Warns if the server listens at an IPv6 address, which its peers could not announce. */
+        /// Warns if the server listens at an IPv6 address, which its peers could not announce.
         public Builder<C, M, O> servingIpv4Peers() {
             servesIpv4Peers = true;
             return this;
@@ -346,13 +327,11 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
             return this;
         }
 
-        /**
-         * An option that writes a section of the report to a file: {@code file("write-block", "tampered-block", "writes
-         * ...")}.
-         *
-         * @param section the key of a {@link dsim.document.Listing}
-         * @param doc what it does, at most ten words, without a full stop
-         */
+        /// An option that writes a section of the report to a file:
+        /// `file("write-block", "tampered-block", "writes ...")`.
+        ///
+        /// @param section the key of a [dsim.document.Listing]
+        /// @param doc what it does, at most ten words, without a full stop
         public Builder<C, M, O> file(String option, String section, String doc) {
             files.add(new SectionFile(option, section, doc));
             return this;
@@ -370,18 +349,16 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
             return this;
         }
 
-        /**
-         * Adds {@code --offline FILE}: the simulator delivers the messages of a file to one node at their times. No
-         * socket is opened; the observer reports on the run.
-         *
-         * @param reader throws {@link IllegalArgumentException} if the file is wrong; the message is shown to the user
-         */
+        /// Adds `--offline FILE`: the simulator delivers the messages of a file to one node at their times. No socket
+        /// is opened; the observer reports on the run.
+        ///
+        /// @param reader throws [IllegalArgumentException] if the file is wrong; the message is shown to the user
         public Builder<C, M, O> offline(BiFunction<C, InputFile, MessageFile<M>> reader) {
             offlineMessages = Optional.of(reader);
             return this;
         }
 
-        /** Adds {@code --offline FILE}: a report is made from a file, without a run. */
+        /// Adds `--offline FILE`: a report is made from a file, without a run.
         public Builder<C, M, O> offline(FileReport<O> report) {
             offlineReport = Optional.of(report);
             return this;

@@ -4,15 +4,13 @@ import dsim.check.Metric;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * A metric that scenarios can name in {@code measure:} and {@code expect:}.
- *
- * @param name as it is written, such as {@code messages.sent}
- * @param doc what it counts or measures, in one line
- * @param unit of the metric's value
- * @param metric creates the metric of a run, from the shared aggregates of that run
- * @param isFormula whether the metric is a prediction, which a sweep draws as a dashed line in its first chart
- */
+/// A metric that scenarios can name in `measure:` and `expect:`.
+///
+/// @param name as it is written, such as `messages.sent`
+/// @param doc what it counts or measures, in one line
+/// @param unit of the metric's value
+/// @param metric creates the metric of a run, from the shared aggregates of that run
+/// @param isFormula whether the metric is a prediction, which a sweep draws as a dashed line in its first chart
 public record MetricDefinition(
         String name, String doc, Unit unit, Function<SharedAggregates, Metric> metric, boolean isFormula) {
 
@@ -21,7 +19,7 @@ public record MetricDefinition(
         this(name, doc, unit, metric, false);
     }
 
-    /** Creates the definition of a metric that receives the events itself, and uses no aggregate. */
+    /// Creates the definition of a metric that receives the events itself, and uses no aggregate.
     public MetricDefinition(String name, String doc, Unit unit, Supplier<Metric> metric) {
         this(name, doc, unit, _ -> metric.get());
     }
@@ -31,7 +29,7 @@ public record MetricDefinition(
         return new MetricDefinition(name, doc, unit, metric, true);
     }
 
-    /** The unit of a metric. Bounds on durations, ratios and sizes have to be written with a unit. */
+    /// The unit of a metric. Bounds on durations, ratios and sizes have to be written with a unit.
     public enum Unit {
         COUNT(""),
         NANOSECONDS("ns"),
@@ -46,7 +44,7 @@ public record MetricDefinition(
             this.symbol = symbol;
         }
 
-        /** The suffix of a number, such as {@code ms}; may be empty. */
+        /// The suffix of a number, such as `ms`; may be empty.
         public String symbol() {
             return symbol;
         }

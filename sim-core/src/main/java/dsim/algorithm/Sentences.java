@@ -8,16 +8,14 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Describes observations in sentences, each type in its own way. Other events are not described. */
+/// Describes observations in sentences, each type in its own way. Other events are not described.
 public final class Sentences implements Function<TraceEvent, Optional<String>> {
     private final Map<Class<?>, BiFunction<String, Object, String>> byType = new HashMap<>();
 
-    /**
-     * Describes the observations of a type.
-     *
-     * @param sentence makes a sentence, without a full stop, from the name of the node and the observation; may be
-     *     empty
-     */
+    /// Describes the observations of a type.
+    ///
+    /// @param sentence makes a sentence, without a full stop, from the name of the node and the observation; may be
+    ///     empty
     public <O extends Observation> Sentences on(Class<O> type, BiFunction<String, O, String> sentence) {
         byType.put(type, (node, observation) -> sentence.apply(node, type.cast(observation)));
         return this;

@@ -1,9 +1,7 @@
-/**
- * How an algorithm describes itself: its name, parameters, actor, checks, metrics, and how it runs live.
- *
- * <p>Everything dsim knows about an algorithm comes from an {@link dsim.algorithm.AlgorithmProvider}. Scenario files,
- * help texts, reports and live commands follow from it.
- */
+/// How an algorithm describes itself: its name, parameters, actor, checks, metrics, and how it runs live.
+///
+/// Everything dsim knows about an algorithm comes from an [dsim.algorithm.AlgorithmProvider]. Scenario files, help
+/// texts, reports and live commands follow from it.
 @NullMarked
 package dsim.algorithm;
 

@@ -3,7 +3,7 @@ package dsim.check;
 import java.util.HashMap;
 import java.util.Map;
 
-/** See {@link Property#agreement}. */
+/// See [Property#agreement].
 final class Agreement extends SafetyCondition {
 
     private record Decision(String value, Evidence evidence) {}

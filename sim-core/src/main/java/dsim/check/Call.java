@@ -5,7 +5,7 @@ import dsim.document.Numbers;
 import java.util.Locale;
 import java.util.Optional;
 
-/** An operation from its begin to its end. An unfinished one ends last, with any result. */
+/// An operation from its begin to its end. An unfinished one ends last, with any result.
 final class Call {
 
     private final Address node;
@@ -17,7 +17,7 @@ final class Call {
     private Optional<String> result = Optional.empty();
     private boolean hasFailed;
 
-    /** Whether this is a compare-and-set whose comparison has to be explained. */
+    /// Whether this is a compare-and-set whose comparison has to be explained.
     private boolean compares;
 
     Call(Address node, Operation operation, long begin, long beginNanos) {
@@ -40,10 +40,8 @@ final class Call {
         hasFailed = true;
     }
 
-    /**
-     * Returns a compare-and-set with the same effect, but without its comparison. An order that explains the original
-     * explains the copy.
-     */
+    /// Returns a compare-and-set with the same effect, but without its comparison. An order that explains the original
+    /// explains the copy.
     Call withoutComparison() {
         if (!compares || hasFailed) {
             return this;
@@ -54,7 +52,7 @@ final class Call {
         return copy;
     }
 
-    /** Returns a read, at the same time as this call, that has seen the value which this call writes. */
+    /// Returns a read, at the same time as this call, that has seen the value which this call writes.
     Call asRead() {
         Call read = new Call(node, new Operation.Read(operation.id(), key()), begin, beginNanos);
         read.end(end, endNanos, written());
@@ -85,7 +83,7 @@ final class Call {
         return end != Long.MAX_VALUE;
     }
 
-    /** Whether this call ended at the instant of its begin, with no other event of the history in between. */
+    /// Whether this call ended at the instant of its begin, with no other event of the history in between.
     boolean isImmediate() {
         return end == begin + 1 && endNanos == beginNanos;
     }
@@ -94,13 +92,13 @@ final class Call {
         return operation instanceof Operation.Read;
     }
 
-    /** Whether this is a compare-and-set that was answered with false. */
+    /// Whether this is a compare-and-set that was answered with false.
     private boolean isDenied() {
         return operation instanceof Operation.CompareAndSet
                 && result.filter("false"::equalsIgnoreCase).isPresent();
     }
 
-    /** Whether an order has to explain why this compare-and-set did not find the expected value. */
+    /// Whether an order has to explain why this compare-and-set did not find the expected value.
     boolean isMismatch() {
         return compares && isDenied();
     }
@@ -109,24 +107,24 @@ final class Call {
         return !isRead() && !isDenied() && !hasFailed;
     }
 
-    /** Whether the answer says something about the stored value. */
+    /// Whether the answer says something about the stored value.
     boolean hasObserved() {
         return isFinished() && !hasFailed && (isRead() || compares);
     }
 
-    /** Whether this call can end with a result. A compare-and-set needs true or false. */
+    /// Whether this call can end with a result. A compare-and-set needs true or false.
     boolean accepts(Optional<String> answer) {
         return !compares
                 || answer.filter(word -> word.equalsIgnoreCase("true") || word.equalsIgnoreCase("false"))
                         .isPresent();
     }
 
-    /** Whether the place of this call in an order depends on the value {@link #sought}. */
+    /// Whether the place of this call in an order depends on the value [#sought].
     boolean dependsOnValue() {
         return hasObserved() || (compares && !hasFailed);
     }
 
-    /** The value that a read has returned, or that a compare-and-set expects. */
+    /// The value that a read has returned, or that a compare-and-set expects.
     Optional<String> sought() {
         return operation instanceof Operation.CompareAndSet cas ? cas.expected() : result;
     }
@@ -135,7 +133,7 @@ final class Call {
         return Operation.keyOf(operation);
     }
 
-    /** The value that this call tries to store. */
+    /// The value that this call tries to store.
     Optional<String> written() {
         if (operation instanceof Operation.CompareAndSet cas) {
             return cas.value();
@@ -143,12 +141,12 @@ final class Call {
         return operation instanceof Operation.Write write ? Optional.of(write.value()) : Optional.empty();
     }
 
-    /** Whether the answer shows that the value {@link #sought} was stored. */
+    /// Whether the answer shows that the value [#sought] was stored.
     boolean hasSeenValue() {
         return hasObserved() && !isMismatch();
     }
 
-    /** Whether the answer shows that this call has stored its value. */
+    /// Whether the answer shows that this call has stored its value.
     boolean hasWritten() {
         return isFinished() && mayWrite();
     }

@@ -3,15 +3,15 @@ package dsim.check;
 import com.google.common.base.Ascii;
 import dsim.actor.Address;
 
-/** A request of a client, with its outcome so far. */
+/// A request of a client, with its outcome so far.
 public final class ClientRequest {
 
-    /** The outcome of a request. */
+    /// The outcome of a request.
     public enum Outcome {
         DONE,
-        /** The request was rejected, and has no effect. */
+        /// The request was rejected, and has no effect.
         REFUSED,
-        /** The request got no answer, so it may or may not have taken effect. */
+        /// The request got no answer, so it may or may not have taken effect.
         UNANSWERED;
 
         @Override
@@ -32,7 +32,7 @@ public final class ClientRequest {
         this.message = message;
     }
 
-    /** Returns the time of the request, in nanoseconds since the run began. */
+    /// Returns the time of the request, in nanoseconds since the run began.
     public long atNanos() {
         return atNanos;
     }
@@ -49,7 +49,7 @@ public final class ClientRequest {
         return outcome;
     }
 
-    /** Why it is not done; empty if it is. */
+    /// Why it is not done; empty if it is.
     public String reason() {
         return reason;
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The result of {@link Condition#covering}. */
+/// The result of [Condition#covering].
 final class CoveringCondition extends ForwardingCondition {
 
     private final ImmutableSet<Address> nodes;

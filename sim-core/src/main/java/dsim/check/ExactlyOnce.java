@@ -17,25 +17,21 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * See {@link Property#exactlyOnce}. A member that is paused or has crashed need not have delivered everything, and a
- * restarted member may deliver its messages again. But then that member is no evidence.
- */
+/// See [Property#exactlyOnce]. A member that is paused or has crashed need not have delivered everything, and a
+/// restarted member may deliver its messages again. But then that member is no evidence.
 final class ExactlyOnce implements Condition, StateSink {
 
     private record Objection(Address node, Address witness, String text, ImmutableList<TraceEvent> facts) {}
 
-    /** A member that has started. */
+    /// A member that has started.
     private static final class Member {
         final Map<String, Evidence> deliveredSinceStart = new HashMap<>();
         final Set<String> missing = new LinkedHashSet<>();
         Optional<Objection> repetition = Optional.empty();
         boolean hasDeliveredAgain;
 
-        /**
-         * The missing messages that first appeared when this member, since its last start, was already delivering
-         * others.
-         */
+        /// The missing messages that first appeared when this member, since its last start, was already delivering
+        /// others.
         final Set<String> skipped = new HashSet<>();
 
         void expect(String message) {
@@ -102,7 +98,7 @@ final class ExactlyOnce implements Condition, StateSink {
         members.computeIfAbsent(process, _ -> new Member()).missing.addAll(first.keySet());
     }
 
-    /** Threads are known from their first delivery on, and take the place of their node. */
+    /// Threads are known from their first delivery on, and take the place of their node.
     private void onDelivery(Evidence now, String message) {
         if (up.contains(now.node()) && !members.containsKey(now.process())) {
             members.remove(new Evidence.Party(now.node(), ""));
@@ -155,7 +151,7 @@ final class ExactlyOnce implements Condition, StateSink {
         return Optional.of(new Judged(hasEvidence() ? first.size() : 0, "message"));
     }
 
-    /** One member of several shows nothing. */
+    /// One member of several shows nothing.
     private boolean hasEvidence() {
         boolean isAlone = nodes.size() == 1 && members.size() == 1;
         return skipping().isEmpty()
@@ -163,10 +159,8 @@ final class ExactlyOnce implements Condition, StateSink {
                 && membersOn(up::contains).anyMatch(Member::isComplete);
     }
 
-    /**
-     * A restarted member that takes part again, but lacks a new message. Nothing shows whether that was sent while it
-     * was down.
-     */
+    /// A restarted member that takes part again, but lacks a new message. Nothing shows whether that was sent while it
+    /// was down.
     private Optional<Evidence.Party> skipping() {
         return members.entrySet().stream()
                 .filter(each -> !each.getValue().skipped.isEmpty())
@@ -175,7 +169,7 @@ final class ExactlyOnce implements Condition, StateSink {
                 .findFirst();
     }
 
-    /** The number of members that have delivered every message exactly once. */
+    /// The number of members that have delivered every message exactly once.
     private long complete() {
         return members.values().stream().filter(Member::isComplete).count();
     }

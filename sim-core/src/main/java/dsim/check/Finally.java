@@ -6,7 +6,7 @@ import dsim.actor.Address;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/** Checks that a condition holds at the end of a run, whatever it was before. */
+/// Checks that a condition holds at the end of a run, whatever it was before.
 public record Finally(String name, Condition condition) implements Expectation {
 
     @Override

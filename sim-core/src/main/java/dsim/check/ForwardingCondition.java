@@ -7,17 +7,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Forwards all calls to another condition. A subclass overrides what it adds. */
+/// Forwards all calls to another condition. A subclass overrides what it adds.
 abstract class ForwardingCondition extends ForwardingSink implements Condition {
 
     private final Condition condition;
     private final UnaryOperator<Condition> wrap;
 
-    /**
-     * Wraps a condition.
-     *
-     * @param wrap adds the same to the condition that {@link #after} returns
-     */
+    /// Wraps a condition.
+    ///
+    /// @param wrap adds the same to the condition that [#after] returns
     ForwardingCondition(Condition condition, UnaryOperator<Condition> wrap) {
         super(condition);
         this.condition = condition;

@@ -6,9 +6,7 @@ import dsim.actor.Address;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 
-/**
- * The base of a sink that wraps another sink. It forwards the events, and the notices that a host sends beside them.
- */
+/// The base of a sink that wraps another sink. It forwards the events, and the notices that a host sends beside them.
 public abstract class ForwardingSink implements TraceSink {
 
     private final TraceSink receiver;

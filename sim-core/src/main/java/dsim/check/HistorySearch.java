@@ -6,13 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Decides whether some order of the calls on one value explains all their results. The problem is NP-complete, so the
- * cheap tests come first, and all searches of one object share a budget.
- */
+/// Decides whether some order of the calls on one value explains all their results. The problem is NP-complete, so the
+/// cheap tests come first, and all searches of one object share a budget.
 final class HistorySearch {
 
-    /** The budget in the units of {@link OrderSearch#cost}. It keeps the states of a search below about 120 MB. */
+    /// The budget in the units of [OrderSearch#cost]. It keeps the states of a search below about 120 MB.
     private static final long BUDGET = 30_000_000;
 
     private static final long COST_OF_CALL = 10;
@@ -23,10 +21,10 @@ final class HistorySearch {
         UNDECIDED
     }
 
-    /** Three searches may use their whole budget. */
+    /// Three searches may use their whole budget.
     private long remaining = 3 * BUDGET;
 
-    /** Tests a history whose calls are in the order of their begins. */
+    /// Tests a history whose calls are in the order of their begins.
     Result decide(List<Call> calls) {
         Result result = decideByZones(calls);
         if (result != Result.UNDECIDED) {
@@ -41,10 +39,8 @@ final class HistorySearch {
         return search(calls, OrderSearch.Unanswered.AT_MOST_ONCE);
     }
 
-    /**
-     * Guesses that each repeated write is a retry, which found its value already stored and so acts like a read. If an
-     * order explains the result, it also explains the original history.
-     */
+    /// Guesses that each repeated write is a retry, which found its value already stored and so acts like a read. If an
+    /// order explains the result, it also explains the original history.
     private static List<Call> withoutRetries(List<Call> calls) {
         Set<Optional<String>> written = new HashSet<>();
         List<Call> guess = new ArrayList<>();
@@ -55,7 +51,7 @@ final class HistorySearch {
         return guess;
     }
 
-    /** Applies only the test that needs no search. */
+    /// Applies only the test that needs no search.
     Result decideByZones(List<Call> calls) {
         remaining -= COST_OF_CALL * calls.size();
         return Zones.of(calls);

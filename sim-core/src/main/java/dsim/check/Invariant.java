@@ -4,7 +4,7 @@ import dsim.trace.TraceEvent;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a condition holds after every event, or that it holds at least once. */
+/// Checks that a condition holds after every event, or that it holds at least once.
 public final class Invariant extends ForwardingSink implements Expectation {
 
     private final String name;
@@ -13,10 +13,10 @@ public final class Invariant extends ForwardingSink implements Expectation {
     private long evaluated;
     private @Nullable Verdict decided;
 
-    /** The first state that may have met a check of {@link #sometimes}, but was in doubt. */
+    /// The first state that may have met a check of [#sometimes], but was in doubt.
     private @Nullable Verdict doubted;
 
-    /** A check that the condition always holds. The first event after which it does not is the result. */
+    /// A check that the condition always holds. The first event after which it does not is the result.
     public Invariant(String name, Condition condition) {
         this(name, condition, false);
     }
@@ -28,7 +28,7 @@ public final class Invariant extends ForwardingSink implements Expectation {
         this.isSometimes = isSometimes;
     }
 
-    /** A check that the condition holds at some time. If it does not, the run has not tested the intended situation. */
+    /// A check that the condition holds at some time. If it does not, the run has not tested the intended situation.
     public static Invariant sometimes(String name, Condition condition) {
         return new Invariant(name, condition, true);
     }
@@ -56,7 +56,7 @@ public final class Invariant extends ForwardingSink implements Expectation {
         }
     }
 
-    /** A condition that measures a duration can become false between the last event and the end. */
+    /// A condition that measures a duration can become false between the last event and the end.
     @Override
     public void onEndOfRun(long endNanos) {
         if (decided != null || isSometimes || evaluated == 0) {

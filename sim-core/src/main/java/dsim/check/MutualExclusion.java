@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** See {@link Property#mutualExclusion}. */
+/// See [Property#mutualExclusion].
 final class MutualExclusion extends SafetyCondition {
 
     private record Hold(String holder, Evidence evidence) {
@@ -23,9 +23,7 @@ final class MutualExclusion extends SafetyCondition {
     private final Map<String, Hold> firstByLock = new HashMap<>();
     private final Set<String> passedOn = new HashSet<>();
 
-    /**
-     * The locks that were held while time passed. Sections that take no time cannot overlap, with or without a lock.
-     */
+    /// The locks that were held while time passed. Sections that take no time cannot overlap, with or without a lock.
     private final Set<String> heldForSomeTime = new HashSet<>();
 
     MutualExclusion() {

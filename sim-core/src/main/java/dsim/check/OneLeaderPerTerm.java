@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** See {@link Property#oneLeaderPerTerm}. */
+/// See [Property#oneLeaderPerTerm].
 final class OneLeaderPerTerm extends SafetyCondition {
 
     private final ImmutableSet<Address> members;

@@ -3,19 +3,15 @@ package dsim.check;
 import dsim.actor.Observation;
 import java.util.Optional;
 
-/**
- * The begin or the end of a client's operation on shared data. A node that acts for clients emits both, so that
- * {@link Linearizable} can check the history. An operation without an end may or may not have taken effect.
- */
+/// The begin or the end of a client's operation on shared data. A node that acts for clients emits both, so that
+/// [Linearizable] can check the history. An operation without an end may or may not have taken effect.
 public sealed interface Operation extends Observation {
 
-    /** Identifies the operation among the operations of its node. */
+    /// Identifies the operation among the operations of its node.
     long id();
 
-    /**
-     * The key of an observation that begins an operation. It is empty for a register, and for any other observation.
-     * Internal: may change in any release.
-     */
+    /// The key of an observation that begins an operation. It is empty for a register, and for any other observation.
+    /// Internal: may change in any release.
     static String keyOf(Object begin) {
         if (!(begin instanceof Operation operation)) {
             return "";
@@ -29,32 +25,26 @@ public sealed interface Operation extends Observation {
         };
     }
 
-    /** A read begins. */
+    /// A read begins.
     record Read(long id, String key) implements Operation {}
 
-    /** A write begins. */
+    /// A write begins.
     record Write(long id, String key, String value) implements Operation {}
 
-    /** A removal begins. */
+    /// A removal begins.
     record Remove(long id, String key) implements Operation {}
 
-    /**
-     * A compare-and-set begins. It stores {@code value} if the key has the value {@code expected}; an empty one of the
-     * two means that the key has no value.
-     */
+    /// A compare-and-set begins. It stores `value` if the key has the value `expected`; an empty one of the two means
+    /// that the key has no value.
     record CompareAndSet(long id, String key, Optional<String> expected, Optional<String> value) implements Operation {}
 
-    /**
-     * An operation ends, and certainly had no effect. Do not emit this after a timeout, because the effect may still
-     * come. If the client then asks another server, a later {@link Done} completes the operation after all.
-     */
+    /// An operation ends, and certainly had no effect. Do not emit this after a timeout, because the effect may still
+    /// come. If the client then asks another server, a later [Done] completes the operation after all.
     record Failed(long id) implements Operation {}
 
-    /**
-     * An operation ends.
-     *
-     * @param value the result of a read: the value, or empty if there was none. The result of a compare-and-set is
-     *     {@code true} or {@code false}, in upper or lower case
-     */
+    /// An operation ends.
+    ///
+    /// @param value the result of a read: the value, or empty if there was none. The result of a compare-and-set is
+    ///     `true` or `false`, in upper or lower case
     record Done(long id, Optional<String> value) implements Operation {}
 }

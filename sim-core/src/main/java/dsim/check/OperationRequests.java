@@ -7,7 +7,7 @@ import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Map;
 
-/** See {@link RequestTracker#ofOperations}. */
+/// See [RequestTracker#ofOperations].
 final class OperationRequests implements RequestTracker {
 
     private record Caller(Address node, long id) {}

@@ -18,43 +18,37 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Searches depth first for an order of calls that explains all results: J. Wing, C. Gong, <i>Testing and Verifying
- * Concurrent Objects</i>, J. Parallel and Distributed Computing 17, 1993, with the cache of G. Lowe, <i>Testing for
- * Linearizability</i>, Concurrency and Computation 29(4), 2017.
- *
- * <p>Three rules skip orders that are no better than others:
- *
- * <ul>
- *   <li>A call that only reads takes effect as soon as the value explains it.
- *   <li>Among calls with the same effect, the call that ends first takes effect first.
- *   <li>A write waits until it ends, or until another call wants its value. If another write has taken effect
- *       meanwhile, the waiting write may have been hidden directly before it, so it need not change the value any more.
- * </ul>
- */
+/// Searches depth first for an order of calls that explains all results: J. Wing, C. Gong, _Testing and Verifying
+/// Concurrent Objects_, J. Parallel and Distributed Computing 17, 1993, with the cache of G. Lowe, _Testing for
+/// Linearizability_, Concurrency and Computation 29(4), 2017.
+///
+/// Three rules skip orders that are no better than others:
+///
+/// - A call that only reads takes effect as soon as the value explains it.
+/// - Among calls with the same effect, the call that ends first takes effect first.
+/// - A write waits until it ends, or until another call wants its value. If another write has taken effect meanwhile,
+///   the waiting write may have been hidden directly before it, so it need not change the value any more.
 final class OrderSearch {
 
-    /** How often a write without an answer may take effect. */
+    /// How often a write without an answer may take effect.
     enum Unanswered {
         AT_MOST_ONCE,
-        /** This allows too many orders, but needs far fewer states. If even this search fails, the history is wrong. */
+        /// This allows too many orders, but needs far fewer states. If even this search fails, the history is wrong.
         REPEATABLE
     }
 
-    /**
-     * Values are numbered from 0. These two numbers stand for no particular value, and for all values that no call asks
-     * for.
-     */
+    /// Values are numbered from 0. These two numbers stand for no particular value, and for all values that no call
+    /// asks for.
     private static final int ANY = -1;
 
     private static final int UNSOUGHT = -2;
 
-    /** The cost of a state apart from its lists. */
+    /// The cost of a state apart from its lists.
     private static final int COST_OF_STATE = 50;
 
     private record Effect(int sought, int written) {}
 
-    /** A call with its position among the answered calls, or among the unanswered calls. */
+    /// A call with its position among the answered calls, or among the unanswered calls.
     private record Step(int index, Call call, Effect effect) {
 
         boolean isPlainWrite() {
@@ -66,33 +60,31 @@ final class OrderSearch {
         }
     }
 
-    /**
-     * How far an order has explained the answered calls.
-     *
-     * @param begun how many of them have begun
-     * @param waiting the calls that have begun but have not taken effect, in the order of their ends
-     * @param hidden the waiting writes with a lower index may have been hidden by another write
-     */
+    /// How far an order has explained the answered calls.
+    ///
+    /// @param begun how many of them have begun
+    /// @param waiting the calls that have begun but have not taken effect, in the order of their ends
+    /// @param hidden the waiting writes with a lower index may have been hidden by another write
     private record Progress(int begun, ImmutableList<Step> waiting, int hidden, int value) {}
 
-    /** A progress, with the unanswered calls that it has used up. */
+    /// A progress, with the unanswered calls that it has used up.
     private record State(Progress progress, BitSet used) {}
 
-    /** A way to continue from a state: a call takes effect, and leaves a value. */
+    /// A way to continue from a state: a call takes effect, and leaves a value.
     private record Move(State from, Step step, int value) {}
 
     private final Unanswered mode;
     private final Map<Optional<String>, Integer> numbers = new HashMap<>();
     private final List<Step> answered = new ArrayList<>();
 
-    /** The unanswered writes, by the value that they write and then by the value that they expect. */
+    /// The unanswered writes, by the value that they write and then by the value that they expect.
     private final Map<Integer, Map<Integer, List<Step>>> unanswered = new LinkedHashMap<>();
 
     private final Map<Progress, List<BitSet>> visited = new HashMap<>();
     private final Deque<Move> untried = new ArrayDeque<>();
     private long cost;
 
-    /** Prepares the search of a history whose calls are in the order of their begins. */
+    /// Prepares the search of a history whose calls are in the order of their begins.
     OrderSearch(List<Call> calls, Unanswered mode) {
         this.mode = mode;
         calls.stream().filter(Call::dependsOnValue).forEach(call -> numbers.putIfAbsent(call.sought(), numbers.size()));
@@ -114,7 +106,7 @@ final class OrderSearch {
         return numbers.getOrDefault(value, UNSOUGHT);
     }
 
-    /** The work so far. Each unit stands for a small step, and for at most four bytes of memory. */
+    /// The work so far. Each unit stands for a small step, and for at most four bytes of memory.
     long cost() {
         return cost;
     }
@@ -135,10 +127,8 @@ final class OrderSearch {
         return Result.EXPLAINED;
     }
 
-    /**
-     * Remembers a state. It is not new if the search has already made the same progress with only a part of its
-     * unanswered calls.
-     */
+    /// Remembers a state. It is not new if the search has already made the same progress with only a part of its
+    /// unanswered calls.
     private boolean isNew(State state) {
         List<BitSet> earlier = visited.computeIfAbsent(state.progress, _ -> new ArrayList<>(1));
         cost += state.progress.waiting.size();
@@ -155,7 +145,7 @@ final class OrderSearch {
         return true;
     }
 
-    /** The moves from a state, the most promising first. */
+    /// The moves from a state, the most promising first.
     private List<Move> moves(State state) {
         Progress now = state.progress;
         Step first = now.waiting.getFirst();
@@ -173,10 +163,8 @@ final class OrderSearch {
         return moves;
     }
 
-    /**
-     * The writes that there is a reason to try next: the answered writes in the order of their ends, and then the
-     * unanswered writes.
-     */
+    /// The writes that there is a reason to try next: the answered writes in the order of their ends, and then the
+    /// unanswered writes.
     private List<Step> usefulWrites(State state) {
         ImmutableList<Step> waiting = state.progress.waiting;
         Step first = waiting.getFirst();
@@ -206,7 +194,7 @@ final class OrderSearch {
         return Stream.concat(due, spare.stream()).toList();
     }
 
-    /** The unanswered calls that can write a value now, one for each effect. */
+    /// The unanswered calls that can write a value now, one for each effect.
     private List<Step> unusedWrites(int value, State state) {
         long deadline = state.progress.waiting.getFirst().call.end();
         List<Step> unused = new ArrayList<>();
@@ -237,10 +225,8 @@ final class OrderSearch {
         return new State(advance(before.begun, waiting, hidesOthers ? before.begun : before.hidden, move.value), used);
     }
 
-    /**
-     * Lets calls begin until a waiting call ends. Calls that only read, and that the value explains, do not have to
-     * wait.
-     */
+    /// Lets calls begin until a waiting call ends. Calls that only read, and that the value explains, do not have to
+    /// wait.
     private Progress advance(int begun, List<Step> waiting, int hidden, int value) {
         Predicate<Step> isExplained = step -> !step.call.mayWrite() && step.fits(value);
         waiting.removeIf(isExplained);

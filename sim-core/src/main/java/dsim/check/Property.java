@@ -5,31 +5,25 @@ import dsim.actor.Address;
 import dsim.actor.Observation;
 import java.util.Collection;
 
-/**
- * Standard properties of distributed algorithms. Nodes emit {@linkplain Event events}, and the conditions judge them
- * across nodes. An algorithm offers one in its description: {@code .check("agreement", "no two decisions differ", run
- * -> Property.agreement())}. A condition is {@linkplain Condition#isVacuous vacuous} until it has seen events that
- * could have contradicted it, such as the decisions of two nodes for one key.
- */
+/// Standard properties of distributed algorithms. Nodes emit [events][Event], and the conditions judge them across
+/// nodes. An algorithm offers one in its description: `.check("agreement", "no two decisions differ", run ->
+/// Property.agreement())`. A condition is [vacuous][Condition#isVacuous] until it has seen events that could have
+/// contradicted it, such as the decisions of two nodes for one key.
 public final class Property {
 
     private Property() {}
 
-    /** An observation that these conditions examine. */
+    /// An observation that these conditions examine.
     public sealed interface Event extends Observation {
 
-        /** The line of output that the event was read from, which explanations quote; empty if there is none. */
+        /// The line of output that the event was read from, which explanations quote; empty if there is none.
         String line();
 
-        /**
-         * The subject of the event. Events that can contradict each other, such as the decisions for one key, have the
-         * same topic.
-         */
+        /// The subject of the event. Events that can contradict each other, such as the decisions for one key, have the
+        /// same topic.
         String topic();
 
-        /**
-         * How the timeline of a failure tells the event after the name of its node, such as {@code decides red for 3}.
-         */
+        /// How the timeline of a failure tells the event after the name of its node, such as `decides red for 3`.
         String narration();
     }
 
@@ -41,11 +35,9 @@ public final class Property {
         return thread.isEmpty() ? "" : " in thread " + thread;
     }
 
-    /**
-     * A node has decided.
-     *
-     * @param key what the decision is about, such as a slot of a log; empty if there is only one decision
-     */
+    /// A node has decided.
+    ///
+    /// @param key what the decision is about, such as a slot of a log; empty if there is only one decision
     public record Decided(String key, String value, String line) implements Event {
 
         public Decided(String key, String value) {
@@ -68,11 +60,9 @@ public final class Property {
         }
     }
 
-    /**
-     * A node has delivered a message to its application.
-     *
-     * @param message identifies the message among all of the run
-     */
+    /// A node has delivered a message to its application.
+    ///
+    /// @param message identifies the message among all of the run
     public record Delivered(String message, String line) implements Event {
 
         public Delivered(String message) {
@@ -95,7 +85,7 @@ public final class Property {
         }
     }
 
-    /** A {@link Decided} of a thread, for a node whose threads are the processes of the algorithm. */
+    /// A [Decided] of a thread, for a node whose threads are the processes of the algorithm.
     public record DecidedBy(String thread, Decided decision) implements Event {
 
         @Override
@@ -119,7 +109,7 @@ public final class Property {
         }
     }
 
-    /** A {@link Delivered} of a thread, for a node whose threads are the processes of the algorithm. */
+    /// A [Delivered] of a thread, for a node whose threads are the processes of the algorithm.
     public record DeliveredBy(String thread, Delivered delivery) implements Event {
 
         @Override
@@ -143,11 +133,9 @@ public final class Property {
         }
     }
 
-    /**
-     * A node has acquired a lock.
-     *
-     * @param holder distinguishes the holders within one node, such as threads; empty for the node itself
-     */
+    /// A node has acquired a lock.
+    ///
+    /// @param holder distinguishes the holders within one node, such as threads; empty for the node itself
     public record Acquired(String lock, String holder, String line) implements Event {
 
         public Acquired(String lock) {
@@ -170,11 +158,9 @@ public final class Property {
         }
     }
 
-    /**
-     * A node has released a lock.
-     *
-     * @param holder as in {@link Acquired}
-     */
+    /// A node has released a lock.
+    ///
+    /// @param holder as in [Acquired]
     public record Released(String lock, String holder, String line) implements Event {
 
         public Released(String lock) {
@@ -197,11 +183,9 @@ public final class Property {
         }
     }
 
-    /**
-     * A node reports its present state, such as the value of its replica.
-     *
-     * @param key the part of the state that has this value; empty for the whole state
-     */
+    /// A node reports its present state, such as the value of its replica.
+    ///
+    /// @param key the part of the state that has this value; empty for the whole state
     public record HasState(String key, String value, String line) implements Event {
         public HasState(String key, String value) {
             this(key, value, "");
@@ -223,7 +207,7 @@ public final class Property {
         }
     }
 
-    /** A node has issued a value that must be unique in the run, such as an identifier. */
+    /// A node has issued a value that must be unique in the run, such as an identifier.
     public record Issued(String value, String line) implements Event {
         public Issued(String value) {
             this(value, "");
@@ -245,7 +229,7 @@ public final class Property {
         }
     }
 
-    /** A node is the leader of a term. */
+    /// A node is the leader of a term.
     public record Elected(String term, String line) implements Event {
         public Elected(String term) {
             this(term, "");
@@ -267,50 +251,42 @@ public final class Property {
         }
     }
 
-    /** No two decisions for a key differ, not even the decisions of one node before and after a restart. */
+    /// No two decisions for a key differ, not even the decisions of one node before and after a restart.
     public static Condition agreement() {
         return new Agreement();
     }
 
-    /** No two nodes deliver two messages in different orders. A node's order begins again when it restarts. */
+    /// No two nodes deliver two messages in different orders. A node's order begins again when it restarts.
     public static Condition sameOrder() {
         return new SameOrder();
     }
 
-    /**
-     * Every member that has stayed up has delivered, once, what any node has delivered. This is false while a message
-     * is on its way, and true before the first one, so it suits {@link Finally}.
-     */
+    /// Every member that has stayed up has delivered, once, what any node has delivered. This is false while a message
+    /// is on its way, and true before the first one, so it suits [Finally].
     public static Condition exactlyOnce(Collection<Address> members) {
         return new ExactlyOnce(ImmutableSet.copyOf(members));
     }
 
-    /**
-     * No lock ever has two holders. A crash releases the locks of its node; a pause does not. Vacuous if no time passes
-     * in any section.
-     */
+    /// No lock ever has two holders. A crash releases the locks of its node; a pause does not. Vacuous if no time
+    /// passes in any section.
     public static Condition mutualExclusion() {
         return new MutualExclusion();
     }
 
-    /**
-     * The last states of all running members are equal, key by key. A paused member is not compared, and a restarted
-     * member has to report its state again. This is false while an update is on its way, so it suits {@link Finally}
-     * and {@link Eventually}.
-     */
+    /// The last states of all running members are equal, key by key. A paused member is not compared, and a restarted
+    /// member has to report its state again. This is false while an update is on its way, so it suits [Finally] and
+    /// [Eventually].
     public static Condition sameState(Collection<Address> members) {
         return new SameState(ImmutableSet.copyOf(members));
     }
 
-    /** No value is issued twice, not even by one node before and after a restart. */
+    /// No value is issued twice, not even by one node before and after a restart.
     public static Condition unique() {
         return new Unique();
     }
 
-    /**
-     * No two nodes lead in the same term. This is vacuous until two of the members have started, and a term has had a
-     * leader.
-     */
+    /// No two nodes lead in the same term. This is vacuous until two of the members have started, and a term has had a
+    /// leader.
     public static Condition oneLeaderPerTerm(Collection<Address> members) {
         return new OneLeaderPerTerm(ImmutableSet.copyOf(members));
     }

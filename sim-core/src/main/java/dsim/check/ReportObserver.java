@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableList;
 import dsim.document.Section;
 import dsim.trace.TraceSink;
 
-/** Observes one run and adds sections to its report, such as a table of elections. */
+/// Observes one run and adds sections to its report, such as a table of elections.
 public interface ReportObserver extends TraceSink {
 
-    /** The sections, at the end of the run. Keys have to differ from the keys of the other sections of a report. */
+    /// The sections, at the end of the run. Keys have to differ from the keys of the other sections of a report.
     ImmutableList<Section> sections();
 }

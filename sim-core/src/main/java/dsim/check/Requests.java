@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** The client requests of a run, both from its workload and from nodes that are clients. */
+/// The client requests of a run, both from its workload and from nodes that are clients.
 public final class Requests implements TraceSink {
 
     static final String NO_ANSWER = "no answer";
@@ -43,12 +43,12 @@ public final class Requests implements TraceSink {
 
     // ---- before the run
 
-    /** Follows the requests of these nodes. */
+    /// Follows the requests of these nodes.
     public void track(List<Address> nodes, RequestTracker tracker) {
         nodes.forEach(node -> trackers.put(node, tracker));
     }
 
-    /** Adds a request of the workload. Equal ones must be added in the order of their times. */
+    /// Adds a request of the workload. Equal ones must be added in the order of their times.
     public void plan(Duration at, Address node, Object message) {
         planned.computeIfAbsent(new Delivery(node, message), _ -> new ArrayDeque<>())
                 .add(add(at.toNanos(), node, message));
@@ -85,7 +85,7 @@ public final class Requests implements TraceSink {
         }
     }
 
-    /** Forgets the requests that were planned for a later time, because they were never sent. */
+    /// Forgets the requests that were planned for a later time, because they were never sent.
     @Override
     public void onEndOfRun(long endNanos) {
         all.stream()
@@ -100,13 +100,13 @@ public final class Requests implements TraceSink {
 
     // ---- for trackers
 
-    /** The request that the node of an event has received at the same instant, if any. */
+    /// The request that the node of an event has received at the same instant, if any.
     public Optional<ClientRequest> causeOf(TraceEvent event) {
         return latest.filter(
                 request -> latestAtNanos == event.timeNanos() && request.node().equals(event.node()));
     }
 
-    /** Adds a request that the node of an event makes by itself. */
+    /// Adds a request that the node of an event makes by itself.
     public ClientRequest begin(TraceEvent event, String description) {
         ClientRequest request = add(event.timeNanos(), event.node(), description);
         leaveUnanswered(request, NO_ANSWER);
@@ -133,12 +133,12 @@ public final class Requests implements TraceSink {
 
     // ---- results
 
-    /** The number of requests with an outcome; nothing in a run without requests. */
+    /// The number of requests with an outcome; nothing in a run without requests.
     public Measurement count(Outcome outcome) {
         return all.isEmpty() ? Measurement.NONE : Measurement.of(all.size(), outcomes.count(outcome));
     }
 
-    /** The requests that are not done, the earliest first. */
+    /// The requests that are not done, the earliest first.
     public ImmutableList<ClientRequest> notDone() {
         return all.stream()
                 .filter(request -> request.outcome() != Outcome.DONE)
@@ -146,7 +146,7 @@ public final class Requests implements TraceSink {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** True once there are requests and all are done, including those that are planned for later in the run. */
+    /// True once there are requests and all are done, including those that are planned for later in the run.
     public Condition allDone() {
         return Condition.reading(
                         this,
@@ -165,12 +165,12 @@ public final class Requests implements TraceSink {
                         .orElse("");
     }
 
-    /** Returns the counts of the outcomes as text, such as {@code 2 done, 0 refused, 1 unanswered}. */
+    /// Returns the counts of the outcomes as text, such as `2 done, 0 refused, 1 unanswered`.
     public String summary() {
         return all.isEmpty() ? "no client has made a request" : summary(outcomes::count);
     }
 
-    /** Returns the text of {@link #summary()} for given counts, such as the sums of many runs. */
+    /// Returns the text of [#summary()] for given counts, such as the sums of many runs.
     public static String summary(ToLongFunction<Outcome> count) {
         return Arrays.stream(Outcome.values())
                 .map(outcome -> Numbers.grouped(count.applyAsLong(outcome)) + " " + outcome)

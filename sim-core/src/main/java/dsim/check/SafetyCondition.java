@@ -8,7 +8,7 @@ import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/** A condition that holds until two events of a {@link Property} contradict each other, and never again. */
+/// A condition that holds until two events of a [Property] contradict each other, and never again.
 abstract class SafetyCondition implements Condition, StateSink {
 
     private final String noun;
@@ -18,30 +18,28 @@ abstract class SafetyCondition implements Condition, StateSink {
     private ImmutableList<Address> nodes = ImmutableList.of();
     private ImmutableList<TraceEvent> facts = ImmutableList.of();
 
-    /**
-     * Creates a condition.
-     *
-     * @param noun names what {@link #count} counts
-     */
+    /// Creates a condition.
+    ///
+    /// @param noun names what [#count] counts
     SafetyCondition(String noun) {
         this.noun = noun;
     }
 
-    /** Why nothing was {@linkplain #compared compared}, as a clause. */
+    /// Why nothing was [compared][#compared], as a clause.
     abstract String lack();
 
-    /** Receives the events of properties up to the first contradiction. */
+    /// Receives the events of properties up to the first contradiction.
     abstract void judge(Evidence now);
 
-    /** Receives the other changes of state. */
+    /// Receives the other changes of state.
     void onChange(TraceEvent event) {}
 
-    /** Notes that two processes could have contradicted each other. */
+    /// Notes that two processes could have contradicted each other.
     final void compared() {
         hasCompared = true;
     }
 
-    /** Whether the events so far are enough for a pass. */
+    /// Whether the events so far are enough for a pass.
     boolean isConclusive() {
         return hasCompared;
     }

@@ -8,20 +8,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * See {@link Property#sameOrder}. Two sequences agree as long as each message that they come to share follows, in both,
- * the one that they shared before. So a delivery costs one comparison for each node that has delivered the message.
- */
+/// See [Property#sameOrder]. Two sequences agree as long as each message that they come to share follows, in both, the
+/// one that they shared before. So a delivery costs one comparison for each node that has delivered the message.
 final class SameOrder extends SafetyCondition {
 
-    /** The first, second or later delivery of a message. */
+    /// The first, second or later delivery of a message.
     private record Message(String text, int repetition) {}
 
     private record Delivery(int position, Evidence evidence) {}
 
-    /**
-     * The deliveries of one incarnation of a process, and the latest message that it shares with each other sequence.
-     */
+    /// The deliveries of one incarnation of a process, and the latest message that it shares with each other sequence.
     private static final class Sequence {
         final Map<Message, Delivery> deliveries = new HashMap<>();
         final Map<String, Integer> counts = new HashMap<>();
@@ -41,11 +37,9 @@ final class SameOrder extends SafetyCondition {
     private final Map<Message, List<Sequence>> byMessage = new HashMap<>();
     private int sequences;
 
-    /**
-     * The same comparison, but including repeated deliveries; empty if this object is that comparison. A conflict there
-     * is no failure, because a repetition may be a harmless copy. But it may also be another message with the same
-     * text, so the check cannot pass.
-     */
+    /// The same comparison, but including repeated deliveries; empty if this object is that comparison. A conflict
+    /// there is no failure, because a repetition may be a harmless copy. But it may also be another message with the
+    /// same text, so the check cannot pass.
     private final Optional<SameOrder> withRepetitions;
 
     SameOrder() {

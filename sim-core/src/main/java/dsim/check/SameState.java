@@ -16,17 +16,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** See {@link Property#sameState}. */
+/// See [Property#sameState].
 final class SameState implements Condition, StateSink {
 
     private record Report(String value, Evidence evidence) {}
 
-    /** A node whose last report on a key differs from the report of a witness, or is missing. */
+    /// A node whose last report on a key differs from the report of a witness, or is missing.
     private record Difference(Report witness, Address node, Optional<Report> own) {}
 
     private final ImmutableSet<Address> members;
 
-    /** The last reports of each member that is up, by key. */
+    /// The last reports of each member that is up, by key.
     private final Map<Address, Map<String, Report>> states = new LinkedHashMap<>();
 
     private final Set<Address> paused = new HashSet<>();
@@ -80,10 +80,8 @@ final class SameState implements Condition, StateSink {
         return differences;
     }
 
-    /**
-     * A missing key proves nothing if its node reports nothing at all, or may have recovered the key silently after a
-     * restart.
-     */
+    /// A missing key proves nothing if its node reports nothing at all, or may have recovered the key silently after a
+    /// restart.
     private Optional<Difference> contradiction() {
         return differences().stream()
                 .filter(each -> each.own.isPresent() || (hasReported(each.node) && !haveCrashed.contains(each.node)))

@@ -15,12 +15,12 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/** Reduces a history that is not linearizable to the few calls that contradict each other. */
+/// Reduces a history that is not linearizable to the few calls that contradict each other.
 final class SmallestHistory {
 
     private SmallestHistory() {}
 
-    /** Removes ever smaller parts, as long as the rest is contradictory. Returns the rest in the order of the ends. */
+    /// Removes ever smaller parts, as long as the rest is contradictory. Returns the rest in the order of the ends.
     static ImmutableList<Call> of(ImmutableList<Call> history) {
         ImmutableList<Call> rest = prefix(history);
         HistorySearch search = new HistorySearch();
@@ -54,11 +54,9 @@ final class SmallestHistory {
         return rest;
     }
 
-    /**
-     * Removes a part, except the writes that a remaining call may have seen. If the rest is contradictory, so is the
-     * whole. A failed write stays if it is the only write of a value that was seen, because it shows where the value
-     * came from. The call that was answered last always stays, because the history was linearizable until that answer.
-     */
+    /// Removes a part, except the writes that a remaining call may have seen. If the rest is contradictory, so is the
+    /// whole. A failed write stays if it is the only write of a value that was seen, because it shows where the value
+    /// came from. The call that was answered last always stays, because the history was linearizable until that answer.
     private static ImmutableList<Call> without(ImmutableList<Call> calls, int from, int to) {
         Set<Call> part = new HashSet<>(calls.subList(from, to));
         calls.stream()
@@ -73,10 +71,8 @@ final class SmallestHistory {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /**
-     * Selects the writes that the remaining calls may have seen, because no remaining write had certainly overwritten
-     * them. The last write of a value that was seen is always selected, since it shows where the value came from.
-     */
+    /// Selects the writes that the remaining calls may have seen, because no remaining write had certainly overwritten
+    /// them. The last write of a value that was seen is always selected, since it shows where the value came from.
     private static Predicate<Call> mayHaveBeenSeen(List<Call> calls, List<Call> remaining) {
         TreeMap<Long, Long> overwrittenAt = new TreeMap<>();
         remaining.stream().filter(Call::hasWritten).forEach(write -> overwrittenAt.put(write.end(), write.begin()));
@@ -106,7 +102,7 @@ final class SmallestHistory {
         };
     }
 
-    /** The calls up to the first end that makes the history contradictory. */
+    /// The calls up to the first end that makes the history contradictory.
     private static ImmutableList<Call> prefix(ImmutableList<Call> history) {
         long[] ends = history.stream().mapToLong(Call::end).sorted().toArray();
         HistorySearch search = new HistorySearch();
@@ -119,7 +115,7 @@ final class SmallestHistory {
         return until(history, ends[first]);
     }
 
-    /** Bisects for the first index that passes a test, and returns {@code last} if no earlier index does. */
+    /// Bisects for the first index that passes a test, and returns `last` if no earlier index does.
     private static int firstOf(IntPredicate test, int last) {
         int below = -1;
         int first = last;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The result of {@link Condition#of} and {@link Condition#reading}. */
+/// The result of [Condition#of] and [Condition#reading].
 final class StateCondition<S extends TraceSink> extends ForwardingSink implements Condition {
     private final S state;
     private final Predicate<S> holds;

@@ -5,21 +5,19 @@ import com.google.common.collect.Sets;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 
-/**
- * The events after which an {@link Eventually} must hold.
- *
- * @param word {@code start} of the run; {@code crash}, {@code restart}, {@code pause} or {@code resume} of a node;
- *     {@code heal} (the end of a fault with a duration); {@code calm} (all faults are over); the kind of a fault, such
- *     as {@code partition}; or the first word of a text that you have given a fault
- */
+/// The events after which an [Eventually] must hold.
+///
+/// @param word `start` of the run; `crash`, `restart`, `pause` or `resume` of a node; `heal` (the end of a fault with a
+///     duration); `calm` (all faults are over); the kind of a fault, such as `partition`; or the first word of a text
+///     that you have given a fault
 public record Trigger(String word) {
 
     public static final Trigger START_OF_RUN = new Trigger("start");
 
-    /** All faults are over. A later loss or delay of a single message restarts the calm. */
+    /// All faults are over. A later loss or delay of a single message restarts the calm.
     public static final Trigger CALM = new Trigger("calm");
 
-    /** The kinds of events that may be triggers. */
+    /// The kinds of events that may be triggers.
     static final ImmutableSet<Kind> KINDS =
             Sets.immutableEnumSet(Kind.CRASH, Kind.START, Kind.PAUSE, Kind.RESUME, Kind.FAULT, Kind.FAULT_END);
 
@@ -31,7 +29,7 @@ public record Trigger(String word) {
         return word.equals(START_OF_RUN.word);
     }
 
-    /** Whether an event is such a trigger. */
+    /// Whether an event is such a trigger.
     public boolean isAt(TraceEvent event) {
         return switch (word) {
             case "start" -> false;

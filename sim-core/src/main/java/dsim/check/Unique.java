@@ -3,7 +3,7 @@ package dsim.check;
 import java.util.HashMap;
 import java.util.Map;
 
-/** See {@link Property#unique}. */
+/// See [Property#unique].
 final class Unique extends SafetyCondition {
 
     private final Map<String, Evidence> firstByValue = new HashMap<>();

@@ -10,20 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 
-/**
- * Tests the history of one value without a search, in n log n steps: P. Gibbons, E. Korach, <i>Testing Shared
- * Memories</i>, SIAM J. Computing 26(4), 1997.
- *
- * <p>A write and the reads that have seen it form a cluster, and any valid order keeps each cluster together. Such an
- * order exists unless each of two clusters has a call that ends before a call of the other cluster begins.
- *
- * <p>The test decides every history with distinct written values and no compare-and-set. In other histories, it leaves
- * out the reads that may have seen several writes, and treats a compare-and-set as a read and a separate write. A
- * contradiction is then still certain.
- */
+/// Tests the history of one value without a search, in n log n steps: P. Gibbons, E. Korach, _Testing Shared Memories_,
+/// SIAM J. Computing 26(4), 1997.
+///
+/// A write and the reads that have seen it form a cluster, and any valid order keeps each cluster together. Such an
+/// order exists unless each of two clusters has a call that ends before a call of the other cluster begins.
+///
+/// The test decides every history with distinct written values and no compare-and-set. In other histories, it leaves
+/// out the reads that may have seen several writes, and treats a compare-and-set as a read and a separate write. A
+/// contradiction is then still certain.
 final class Zones {
 
-    /** A write with its reads. Its zone lies between the first end and the last begin of these calls. */
+    /// A write with its reads. Its zone lies between the first end and the last begin of these calls.
     private static final class Cluster {
         final long endOfWrite;
         long firstEnd;
@@ -41,12 +39,10 @@ final class Zones {
         }
     }
 
-    /**
-     * The writes of one value that have begun.
-     *
-     * @param latest the write that ends last
-     * @param endOfOthers when all other writes have ended; -1 if there are none
-     */
+    /// The writes of one value that have begun.
+    ///
+    /// @param latest the write that ends last
+    /// @param endOfOthers when all other writes have ended; -1 if there are none
     private record Writes(Cluster latest, long endOfOthers) {
 
         Writes and(Cluster write) {
@@ -56,7 +52,7 @@ final class Zones {
         }
     }
 
-    /** A call that has not ended yet. It cannot see the writes that ended before the position {@code overwritten}. */
+    /// A call that has not ended yet. It cannot see the writes that ended before the position `overwritten`.
     private record Open(Call call, long overwritten) {}
 
     private final List<Cluster> clusters = new ArrayList<>();
@@ -64,7 +60,7 @@ final class Zones {
     private final PriorityQueue<Open> open =
             new PriorityQueue<>(Comparator.comparingLong((Open each) -> each.call.end()));
 
-    /** The latest begin of a write that has ended. */
+    /// The latest begin of a write that has ended.
     private long overwritten;
 
     private boolean isExact = true;
@@ -75,7 +71,7 @@ final class Zones {
         add(Optional.empty(), new Cluster(0, 0)); // at first, there is no value
     }
 
-    /** Tests a history whose calls are in the order of their begins. */
+    /// Tests a history whose calls are in the order of their begins.
     static Result of(List<Call> calls) {
         Zones zones = new Zones(calls.size());
         calls.forEach(zones::begin);
@@ -126,7 +122,7 @@ final class Zones {
         }
     }
 
-    /** Whether two clusters each have to come before the other. */
+    /// Whether two clusters each have to come before the other.
     private boolean hasConflict() {
         clusters.sort(Comparator.comparingLong(cluster -> cluster.firstEnd));
         long[] firstEnds = new long[clusters.size()];

@@ -4,7 +4,7 @@ import dsim.actor.Address;
 import dsim.random.Mix;
 import java.util.function.UnaryOperator;
 
-/** An address: its host as a string, then its port in 16 bits. */
+/// An address: its host as a string, then its port in 16 bits.
 final class AddressCodec extends Schema {
 
     private final TextCodec text = new TextCodec();

@@ -4,11 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * Reads bytes, and refuses to read beyond their end. Numbers are big-endian.
- *
- * <p>Not thread safe.
- */
+/// Reads bytes, and refuses to read beyond their end. Numbers are big-endian.
+///
+/// Not thread safe.
 public final class ByteSource {
 
     private final byte[] bytes;
@@ -23,9 +21,8 @@ public final class ByteSource {
         this.at = start;
     }
 
-    /**
-     * Reads a buffer from its position to its limit, without moving its position. The buffer must not change meanwhile.
-     */
+    /// Reads a buffer from its position to its limit, without moving its position. The buffer must not change
+    /// meanwhile.
     public static ByteSource of(ByteBuffer buffer) {
         if (buffer.hasArray()) {
             int start = buffer.arrayOffset() + buffer.position();
@@ -36,37 +33,37 @@ public final class ByteSource {
         return of(copy);
     }
 
-    /** Reads an array, which must not change meanwhile. */
+    /// Reads an array, which must not change meanwhile.
     public static ByteSource of(byte[] bytes) {
         return new ByteSource(bytes, 0, bytes.length);
     }
 
-    /** The number of bytes read. */
+    /// The number of bytes read.
     public int position() {
         return at - start;
     }
 
-    /** The number of bytes left. */
+    /// The number of bytes left.
     public int remaining() {
         return end - at;
     }
 
-    /** Reads a byte. */
+    /// Reads a byte.
     public byte takeByte() throws MalformedMessageException {
         return bytes[take(1)];
     }
 
-    /** Reads 16 bits. */
+    /// Reads 16 bits.
     public short takeShort() throws MalformedMessageException {
         return (short) takeNumber(Short.BYTES);
     }
 
-    /** Reads 32 bits. */
+    /// Reads 32 bits.
     public int takeInt() throws MalformedMessageException {
         return (int) takeNumber(Integer.BYTES);
     }
 
-    /** Reads 64 bits. */
+    /// Reads 64 bits.
     public long takeLong() throws MalformedMessageException {
         return takeNumber(Long.BYTES);
     }
@@ -79,7 +76,7 @@ public final class ByteSource {
         return number;
     }
 
-    /** Reads a number written by {@link ByteSink#putVarint}. */
+    /// Reads a number written by [ByteSink#putVarint].
     public int takeVarint() throws MalformedMessageException {
         int from = position();
         long value = 0;
@@ -93,12 +90,10 @@ public final class ByteSource {
         throw new MalformedMessageException("a number with more than 31 bits at byte " + from);
     }
 
-    /**
-     * Reads a varint that is the number of the elements that follow.
-     *
-     * @param minSize the smallest size of an element in bytes, at least 1
-     * @throws MalformedMessageException also if the bytes left are too few for these elements
-     */
+    /// Reads a varint that is the number of the elements that follow.
+    ///
+    /// @param minSize the smallest size of an element in bytes, at least 1
+    /// @throws MalformedMessageException also if the bytes left are too few for these elements
     public int takeCount(int minSize) throws MalformedMessageException {
         int from = position();
         int count = takeVarint();
@@ -109,25 +104,25 @@ public final class ByteSource {
         return count;
     }
 
-    /** Reads some bytes. */
+    /// Reads some bytes.
     public byte[] takeBytes(int count) throws MalformedMessageException {
         int from = take(count);
         return Arrays.copyOfRange(bytes, from, from + count);
     }
 
-    /** Reads some bytes as UTF-8. */
+    /// Reads some bytes as UTF-8.
     String takeText(int count) throws MalformedMessageException {
         return new String(bytes, take(count), count, StandardCharsets.UTF_8);
     }
 
-    /** Checks that no bytes are left. */
+    /// Checks that no bytes are left.
     public void end() throws MalformedMessageException {
         if (at < end) {
             throw new MalformedMessageException(remaining() + " bytes are left after byte " + position());
         }
     }
 
-    /** Checks that the bytes read since a position are the encoding that the schema writes for the value. */
+    /// Checks that the bytes read since a position are the encoding that the schema writes for the value.
     void requireCanonical(int from, Schema schema, Object value, ByteSink rewritten) throws MalformedMessageException {
         rewritten.clear();
         try {

@@ -4,7 +4,7 @@ import dsim.actor.ByteString;
 import dsim.random.Mix;
 import java.math.BigInteger;
 
-/** A byte string, or a big integer as its shortest two's complement: the number of bytes, then the bytes. */
+/// A byte string, or a big integer as its shortest two's complement: the number of bytes, then the bytes.
 final class BytesCodec extends Schema {
 
     private final boolean isInteger;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** A collection: the number of elements, then the elements in iteration order. A map is a collection of entries. */
+/// A collection: the number of elements, then the elements in iteration order. A map is a collection of entries.
 final class CollectionCodec extends Schema {
 
     private final Class<?> type;
@@ -15,13 +15,11 @@ final class CollectionCodec extends Schema {
     private final Function<Object, List<?>> toElements;
     private final Function<List<Object>, Object> fromElements;
 
-    /**
-     * A codec of a collection type.
-     *
-     * @param element at least one byte long, so that a count cannot exceed the bytes that follow
-     * @param toElements the elements in iteration order, in a list with random access
-     * @param fromElements throws a {@link RuntimeException} if the elements are invalid
-     */
+    /// A codec of a collection type.
+    ///
+    /// @param element at least one byte long, so that a count cannot exceed the bytes that follow
+    /// @param toElements the elements in iteration order, in a list with random access
+    /// @param fromElements throws a [RuntimeException] if the elements are invalid
     CollectionCodec(
             Class<?> type,
             Schema element,

@@ -8,15 +8,13 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.Objects;
 
-/**
- * Makes hashers of a record type. The hashes of all components, also of nested records, are composed to one method
- * handle, which neither boxes values nor looks anything up.
- *
- * <p>A hasher is generated only for frequent message types, because generating a class for each rare type would slow
- * down the start.
- *
- * @param accessors one for each component: {@code (type) component}
- */
+/// Makes hashers of a record type. The hashes of all components, also of nested records, are composed to one method
+/// handle, which neither boxes values nor looks anything up.
+///
+/// A hasher is generated only for frequent message types, because generating a class for each rare type would slow down
+/// the start.
+///
+/// @param accessors one for each component: `(type) component`
 record CompiledHasher(Class<?> type, ImmutableList<MethodHandle> accessors) implements RecordCodec.HasherFactory {
 
     private static final MethodHandles.Lookup LOOKUP = MethodHandles.lookup();
@@ -34,7 +32,7 @@ record CompiledHasher(Class<?> type, ImmutableList<MethodHandle> accessors) impl
         }
     }
 
-    /** {@code (long, type) long}. */
+    /// `(long, type) long`.
     private MethodHandle compose(ImmutableList<Component> components) {
         MethodHandle all = MethodHandles.dropArguments(MethodHandles.identity(long.class), 1, type);
         for (int i = 0; i < components.size(); i++) {
@@ -50,14 +48,14 @@ record CompiledHasher(Class<?> type, ImmutableList<MethodHandle> accessors) impl
         return all;
     }
 
-    /** {@code (type) type}: refuses null. */
+    /// `(type) type`: refuses null.
     private static MethodHandle presence(Component component, Class<?> type) {
         return method(Component.class, "requirePresent", Object.class, Object.class)
                 .bindTo(component)
                 .asType(MethodType.methodType(type, type));
     }
 
-    /** {@code (long, type) long}. */
+    /// `(long, type) long`.
     private static MethodHandle hash(Schema schema, Class<?> type) {
         MethodType asHash = MethodType.methodType(long.class, long.class, type);
         if (type.isPrimitive()) {

@@ -5,7 +5,7 @@ import dsim.random.Mix;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** An enum constant: its ordinal. */
+/// An enum constant: its ordinal.
 @SuppressWarnings("EnumOrdinal") // the order of the constants is part of the signature
 final class EnumCodec extends Schema {
 

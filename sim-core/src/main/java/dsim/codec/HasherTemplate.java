@@ -4,10 +4,8 @@ import java.lang.constant.ConstantDescs;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 
-/**
- * The template of hidden classes, one for each record type, each with a method handle as its class data. Since the
- * method handle is a constant of its class, the just-in-time compiler can inline it. Never initialized itself.
- */
+/// The template of hidden classes, one for each record type, each with a method handle as its class data. Since the
+/// method handle is a constant of its class, the just-in-time compiler can inline it. Never initialized itself.
 final class HasherTemplate implements RecordCodec.Hasher {
 
     private static final MethodHandle HASH = classData();

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** An optional value: 1 and the value, or 0. */
+/// An optional value: 1 and the value, or 0.
 final class OptionalCodec extends Schema {
 
     private final Schema content;
     private final Function<Object, Optional<?>> toOptional;
     private final Function<Optional<?>, Object> fromOptional;
 
-    /** A codec of a type that can be converted to {@link Optional} and back. */
+    /// A codec of a type that can be converted to [Optional] and back.
     OptionalCodec(
             Class<?> type,
             Schema content,

@@ -8,10 +8,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A record, or a type that is encoded like one: its components in order. */
+/// A record, or a type that is encoded like one: its components in order.
 final class RecordCodec extends Schema {
 
-    /** A component of a type: how to read it from a value, and its schema. */
+    /// A component of a type: how to read it from a value, and its schema.
     record Component(Class<?> owner, String name, Function<Object, @Nullable Object> accessor, Schema schema) {
 
         Object of(Object value) {
@@ -30,22 +30,22 @@ final class RecordCodec extends Schema {
         }
     }
 
-    /** Creates a value from its components. */
+    /// Creates a value from its components.
     interface Constructor {
         Object create(Object[] components) throws Throwable;
     }
 
-    /** Adds the components of a value to a hash. */
+    /// Adds the components of a value to a hash.
     interface Hasher {
         long hash(long state, Object value);
     }
 
-    /** Makes a faster hasher for a type of which many values are hashed. */
+    /// Makes a faster hasher for a type of which many values are hashed.
     interface HasherFactory {
         Hasher create(ImmutableList<Component> components);
     }
 
-    /** A hasher is made after this many values. Most types of a short run have fewer. */
+    /// A hasher is made after this many values. Most types of a short run have fewer.
     static final int MANY = 100;
 
     private final Class<?> type;
@@ -59,11 +59,9 @@ final class RecordCodec extends Schema {
     private int hashed;
     private @Nullable Hasher hasher;
 
-    /**
-     * A codec of a type.
-     *
-     * @param hasherFactory null if the components are always hashed one by one
-     */
+    /// A codec of a type.
+    ///
+    /// @param hasherFactory null if the components are always hashed one by one
     RecordCodec(
             Class<?> type,
             ImmutableList<Component> components,

@@ -6,44 +6,37 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * The transport of a protocol whose messages are a sealed interface of records, or one record. The encoding follows
- * from their {@link Schema}. A frame consists of
- *
- * <ol>
- *   <li>on a stream: the number of bytes that follow, in 32 bits;
- *   <li>the protocol id in 32 bits, a hash of the messages' signature: different versions refuse each other;
- *   <li>the address where the sender can be reached;
- *   <li>the message.
- * </ol>
- *
- * <p>{@code docs/record-transport.md} shows examples of frames. Two transports are equal if they carry the same
- * messages in the same way.
- *
- * <p>The protocol id is the upper 32 bits of the fingerprint of a string, the signature of the message type.
- * {@link Schema} defines fingerprints. Signatures are written as follows:
- *
- * <ul>
- *   <li>Primitive and boxed types have the name of the primitive type, such as {@code int}.
- *   <li>{@code String}, {@code ByteString}, {@code BigInteger} and {@code Address} have their simple class name.
- *   <li>{@code Duration}, {@code Instant} and {@code Blob} are written like records:
- *       {@code Duration{seconds:long,nanos:int}}, {@code Blob{length:int,hash:long}}.
- *   <li>Optional types, collections and arrays name their element: {@code ImmutableList<int>},
- *       {@code OptionalInt<int>}, {@code ImmutableIntArray<int>}.
- *   <li>A map is written as {@code ImmutableMap<Entry{key:String,value:int}>}.
- *   <li>An enum is written as {@code State(IDLE,BUSY)}, and a record as {@code News{text:String}}.
- *   <li>A sealed interface lists its subtypes in the order of their tags:
- *       {@code Message[News{text:String}|Received{}]}.
- * </ul>
- *
- * <p>So any change that could give the bytes another meaning also changes the signature. Moving a type to another
- * package does not.
- *
- * @param <M> the message type
- */
+/// The transport of a protocol whose messages are a sealed interface of records, or one record. The encoding follows
+/// from their [Schema]. A frame consists of
+///
+/// 1. on a stream: the number of bytes that follow, in 32 bits;
+/// 2. the protocol id in 32 bits, a hash of the messages' signature: different versions refuse each other;
+/// 3. the address where the sender can be reached;
+/// 4. the message.
+///
+/// `docs/record-transport.md` shows examples of frames. Two transports are equal if they carry the same messages in the
+/// same way.
+///
+/// The protocol id is the upper 32 bits of the fingerprint of a string, the signature of the message type. [Schema]
+/// defines fingerprints. Signatures are written as follows:
+///
+/// - Primitive and boxed types have the name of the primitive type, such as `int`.
+/// - `String`, `ByteString`, `BigInteger` and `Address` have their simple class name.
+/// - `Duration`, `Instant` and `Blob` are written like records: `Duration{seconds:long,nanos:int}`,
+///   `Blob{length:int,hash:long}`.
+/// - Optional types, collections and arrays name their element: `ImmutableList<int>`, `OptionalInt<int>`,
+///   `ImmutableIntArray<int>`.
+/// - A map is written as `ImmutableMap<Entry{key:String,value:int}>`.
+/// - An enum is written as `State(IDLE,BUSY)`, and a record as `News{text:String}`.
+/// - A sealed interface lists its subtypes in the order of their tags: `Message[News{text:String}|Received{}]`.
+///
+/// So any change that could give the bytes another meaning also changes the signature. Moving a type to another package
+/// does not.
+///
+/// @param <M> the message type
 public final class RecordTransport<M> implements Transport<M> {
 
-    /** The largest payload of a UDP packet over IPv4. */
+    /// The largest payload of a UDP packet over IPv4.
     private static final int DATAGRAM_LIMIT = 65_507;
 
     private static final int STREAM_LIMIT = 1 << 20;
@@ -68,31 +61,25 @@ public final class RecordTransport<M> implements Transport<M> {
         this.protocolId = protocolId.orElse((int) (Schema.fingerprintOf(schema.signature()) >>> Integer.SIZE));
     }
 
-    /**
-     * Sends each message in a datagram of at most 65,507 bytes.
-     *
-     * @param messages a sealed interface of records, or a record
-     * @throws IllegalArgumentException if it is neither, or has no {@linkplain Schema#of schema}
-     */
+    /// Sends each message in a datagram of at most 65,507 bytes.
+    ///
+    /// @param messages a sealed interface of records, or a record
+    /// @throws IllegalArgumentException if it is neither, or has no [schema][Schema#of]
     public static <M> RecordTransport<M> datagram(Class<M> messages) {
         return new RecordTransport<>(messages, Kind.DATAGRAM, DATAGRAM_LIMIT, OptionalInt.empty());
     }
 
-    /**
-     * Sends messages over connections, in frames of at most 1 MiB.
-     *
-     * @param messages a sealed interface of records, or a record
-     * @throws IllegalArgumentException if it is neither, or has no {@linkplain Schema#of schema}
-     */
+    /// Sends messages over connections, in frames of at most 1 MiB.
+    ///
+    /// @param messages a sealed interface of records, or a record
+    /// @throws IllegalArgumentException if it is neither, or has no [schema][Schema#of]
     public static <M> RecordTransport<M> stream(Class<M> messages) {
         return new RecordTransport<>(messages, Kind.STREAM, STREAM_LIMIT, OptionalInt.empty());
     }
 
-    /**
-     * This transport with another size of the largest frame.
-     *
-     * @throws IllegalArgumentException if it is below 16 bytes, or above 65,507 for datagrams
-     */
+    /// This transport with another size of the largest frame.
+    ///
+    /// @throws IllegalArgumentException if it is below 16 bytes, or above 65,507 for datagrams
     public RecordTransport<M> withLimit(int bytes) {
         int max = kind == Kind.DATAGRAM ? DATAGRAM_LIMIT : Integer.MAX_VALUE;
         if (bytes < LIMIT_MIN || bytes > max) {
@@ -102,11 +89,9 @@ public final class RecordTransport<M> implements Transport<M> {
         return new RecordTransport<>(messages, kind, bytes, OptionalInt.of(protocolId));
     }
 
-    /**
-     * This transport with the protocol id of an earlier version of the messages. If you have only added
-     * {@link Appended} types since that version, its programs and recordings are then still understood. The error about
-     * a frame with another id shows that id. Internal: may change in any release.
-     */
+    /// This transport with the protocol id of an earlier version of the messages. If you have only added [Appended]
+    /// types since that version, its programs and recordings are then still understood. The error about a frame with
+    /// another id shows that id. Internal: may change in any release.
     public RecordTransport<M> withProtocolId(int id) {
         return new RecordTransport<>(messages, kind, limit, OptionalInt.of(id));
     }

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Primitives;
 import dsim.random.Mix;
 
-/** A primitive or its box. */
+/// A primitive or its box.
 final class ScalarCodec extends Schema {
 
     private interface Reader {
@@ -66,7 +66,7 @@ final class ScalarCodec extends Schema {
                 : hashBits(state, bits(value));
     }
 
-    /** A boolean, character or integer as a long. */
+    /// A boolean, character or integer as a long.
     private static long bits(Object value) {
         if (value instanceof Boolean bit) {
             return bit ? 1 : 0;

@@ -28,12 +28,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Finds the schemas of types by reflection.
- *
- * <p>The codecs reach reflection and method handles only through {@link #schemaOf}. On a platform without these, a
- * generated class with that method can replace this one.
- */
+/// Finds the schemas of types by reflection.
+///
+/// The codecs reach reflection and method handles only through [#schemaOf]. On a platform without these, a generated
+/// class with that method can replace this one.
 final class SchemaInspector {
 
     private static final ClassValue<Schema> SCHEMAS = new ClassValue<>() {
@@ -49,18 +47,16 @@ final class SchemaInspector {
     private final Class<?> root;
     private final Deque<Class<?>> enclosing = new ArrayDeque<>();
 
-    /** The way from the root to the inspected type, for error messages. */
+    /// The way from the root to the inspected type, for error messages.
     private final Deque<String> path = new ArrayDeque<>();
 
     private SchemaInspector(Class<?> root) {
         this.root = root;
     }
 
-    /**
-     * The schema of a type. Each type is inspected once.
-     *
-     * @throws IllegalArgumentException if it has none
-     */
+    /// The schema of a type. Each type is inspected once.
+    ///
+    /// @throws IllegalArgumentException if it has none
     static Schema schemaOf(Class<?> type) {
         return SCHEMAS.get(type);
     }
@@ -202,7 +198,7 @@ final class SchemaInspector {
                 inside(declared.getName(), declared.getGenericType()));
     }
 
-    /** Returns an exception that an accessor threw, which cannot be a checked one. */
+    /// Returns an exception that an accessor threw, which cannot be a checked one.
     static RuntimeException unchecked(Throwable thrown) {
         if (thrown instanceof Error error) {
             throw error;
@@ -229,7 +225,7 @@ final class SchemaInspector {
         return new UnionCodec(type, permitted, schemas.build());
     }
 
-    /** The records, enums and others below a sealed interface. */
+    /// The records, enums and others below a sealed interface.
     private static Stream<Class<?>> permittedTypes(Class<?> type) {
         return isSealedInterface(type)
                 ? Stream.of(type.getPermittedSubclasses()).flatMap(SchemaInspector::permittedTypes)
@@ -257,9 +253,7 @@ final class SchemaInspector {
         return schema;
     }
 
-    /**
-     * An element of a collection. It needs at least one byte, so that the bytes that follow a count limit the count.
-     */
+    /// An element of a collection. It needs at least one byte, so that the bytes that follow a count limit the count.
     private Schema element(Type type) {
         Schema schema = inside("element", type);
         if (schema.minSize() == 0) {

@@ -27,12 +27,12 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** The schemas of the types that messages are composed of. */
+/// The schemas of the types that messages are composed of.
 final class StandardCodecs {
 
     private StandardCodecs() {}
 
-    /** The schema of a type without type parameters; empty if it is not a standard type. */
+    /// The schema of a type without type parameters; empty if it is not a standard type.
     static Optional<Schema> of(Class<?> type) {
         Optional<Schema> scalar = ScalarCodec.ALL.stream()
                 .filter(codec -> codec.isFor(type))

@@ -4,14 +4,14 @@ import com.google.common.base.Utf8;
 import dsim.random.Mix;
 import java.nio.charset.StandardCharsets;
 
-/** A string: the number of its bytes in UTF-8, then the bytes. */
+/// A string: the number of its bytes in UTF-8, then the bytes.
 final class TextCodec extends Schema {
 
     TextCodec() {
         super(String.class.getName(), "String", 1, UNBOUNDED);
     }
 
-    /** Adds a string to a hash: its length, then four characters at a time. */
+    /// Adds a string to a hash: its length, then four characters at a time.
     static long hashText(long before, String text) {
         int length = text.length();
         long state = Mix.step(before, length);

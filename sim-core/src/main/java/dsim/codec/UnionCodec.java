@@ -6,21 +6,17 @@ import dsim.random.Mix;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/**
- * A sealed interface: the tag of the value's type, then the value. Tags follow the order of simple names,
- * {@link Appended} types last.
- */
+/// A sealed interface: the tag of the value's type, then the value. Tags follow the order of simple names, [Appended]
+/// types last.
 final class UnionCodec extends Schema {
 
     private final Class<?> type;
     private final Class<?>[] types;
     private final Schema[] schemas;
 
-    /**
-     * A codec of a sealed interface.
-     *
-     * @param types the records and enums below it, in the order of their tags
-     */
+    /// A codec of a sealed interface.
+    ///
+    /// @param types the records and enums below it, in the order of their tags
     UnionCodec(Class<?> type, ImmutableList<Class<?>> types, ImmutableList<Schema> schemas) {
         super(
                 type.getSimpleName(),
@@ -53,7 +49,7 @@ final class UnionCodec extends Schema {
         return Math.addExact(ByteSink.varintSize(tag), schemas[tag].size(value));
     }
 
-    /** The fingerprint by the value's own type, so that it does not depend on the other permitted types. */
+    /// The fingerprint by the value's own type, so that it does not depend on the other permitted types.
     @Override
     public long fingerprint(Object value) {
         return schemas[tag(value)].fingerprint(value);

@@ -2,15 +2,15 @@ package dsim.document;
 
 import com.google.common.collect.ImmutableList;
 
-/** A small space-time diagram for a file. A page shows a {@link SpaceTime} instead. */
+/// A small space-time diagram for a file. A page shows a [SpaceTime] instead.
 public record ArrowDiagram(
         String title, ImmutableList<String> lanes, ImmutableList<Arrow> arrows, ImmutableList<Outage> outages)
         implements Section {
 
-    /** A message between two lanes. */
+    /// A message between two lanes.
     public record Arrow(String type, String from, String to, long sentNanos, long endNanos, Fate fate) {
 
-        /** The fate of a message. The fate is unseen if the run ended first, or the receiver is another process. */
+        /// The fate of a message. The fate is unseen if the run ended first, or the receiver is another process.
         public enum Fate {
             ARRIVED,
             LOST,
@@ -18,6 +18,6 @@ public record ArrowDiagram(
         }
     }
 
-    /** A period in which the node of a lane is down or paused. */
+    /// A period in which the node of a lane is down or paused.
     public record Outage(String lane, long fromNanos, long toNanos) {}
 }

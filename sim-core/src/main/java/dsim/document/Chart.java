@@ -2,18 +2,16 @@ package dsim.document;
 
 import com.google.common.collect.ImmutableList;
 
-/**
- * The data of a chart with two axes.
- *
- * @param key see {@link Section#key}
- * @param title see {@link Section#title}
- * @param description the content in words, for screen readers
- * @param caption what the reader should notice; may be empty
- * @param x the horizontal axis
- * @param y the vertical axis
- * @param series drawn in this order
- * @param rules labelled straight lines
- */
+/// The data of a chart with two axes.
+///
+/// @param key see [Section#key]
+/// @param title see [Section#title]
+/// @param description the content in words, for screen readers
+/// @param caption what the reader should notice; may be empty
+/// @param x the horizontal axis
+/// @param y the vertical axis
+/// @param series drawn in this order
+/// @param rules labelled straight lines
 public record Chart(
         String key,
         String title,
@@ -25,21 +23,19 @@ public record Chart(
         ImmutableList<Rule> rules)
         implements Section {
 
-    /**
-     * A straight line across a chart: where something begins, or what is expected.
-     *
-     * @param isVertical whether it marks a value of x, not of y
-     * @param at the value
-     * @param label shown at its end
-     */
+    /// A straight line across a chart: where something begins, or what is expected.
+    ///
+    /// @param isVertical whether it marks a value of x, not of y
+    /// @param at the value
+    /// @param label shown at its end
     public record Rule(boolean isVertical, double at, String label) {}
 
-    /** A chart without series. */
+    /// A chart without series.
     public static Builder titled(String key, String title, Axis x, Axis y) {
         return new Builder(key, title, x, y);
     }
 
-    /** Collects the parts of a chart. */
+    /// Collects the parts of a chart.
     public static final class Builder {
 
         private final String key;
@@ -59,31 +55,31 @@ public record Chart(
             this.y = y;
         }
 
-        /** Describes the chart for those who cannot see it; by default the axes are named. */
+        /// Describes the chart for those who cannot see it; by default the axes are named.
         public Builder describedAs(String words) {
             description = words;
             return this;
         }
 
-        /** Sets what the reader should notice. */
+        /// Sets what the reader should notice.
         public Builder caption(String words) {
             caption = words;
             return this;
         }
 
-        /** Adds a series, drawn over those before it. */
+        /// Adds a series, drawn over those before it.
         public Builder with(Series added) {
             series.add(added);
             return this;
         }
 
-        /** Adds a vertical line at a value of x. */
+        /// Adds a vertical line at a value of x.
         public Builder at(double value, String label) {
             rules.add(new Rule(true, value, label));
             return this;
         }
 
-        /** Adds a horizontal line at a value of y. A line that would flatten the data is only named in the legend. */
+        /// Adds a horizontal line at a value of y. A line that would flatten the data is only named in the legend.
         public Builder level(double value, String label) {
             rules.add(new Rule(false, value, label));
             return this;

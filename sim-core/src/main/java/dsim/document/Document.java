@@ -8,20 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/**
- * A report: a title, a verdict and sections, independent of the format in which it is printed. Every printer shows the
- * same numbers, with two exceptions that keep texts short and JSON stable: entries with an empty key are left out of
- * JSON, and entries with an empty label, heading or title are left out for people.
- *
- * @param title one line
- * @param status the verdict in one word; {@link Status#NONE} if the report judges nothing
- * @param summary the verdict in a sentence without a full stop; may be empty
- * @param sections in the order in which they are read
- * @param data the observations that the report is based on, a row for each: the whole of CSV, and a list in JSON
- * @param next commands to run next, the most useful first
- * @param usageError what the user has asked for and the input lacks; the command prints the report and then this error
- * @param presentation the wishes about how people see the report
- */
+/// A report: a title, a verdict and sections, independent of the format in which it is printed. Every printer shows the
+/// same numbers, with two exceptions that keep texts short and JSON stable: entries with an empty key are left out of
+/// JSON, and entries with an empty label, heading or title are left out for people.
+///
+/// @param title one line
+/// @param status the verdict in one word; [Status#NONE] if the report judges nothing
+/// @param summary the verdict in a sentence without a full stop; may be empty
+/// @param sections in the order in which they are read
+/// @param data the observations that the report is based on, a row for each: the whole of CSV, and a list in JSON
+/// @param next commands to run next, the most useful first
+/// @param usageError what the user has asked for and the input lacks; the command prints the report and then this error
+/// @param presentation the wishes about how people see the report
 public record Document(
         String title,
         Status status,
@@ -32,11 +30,9 @@ public record Document(
         Optional<String> usageError,
         Presentation presentation) {
 
-    /**
-     * Checks the keys.
-     *
-     * @throws IllegalArgumentException if two sections have the same key
-     */
+    /// Checks the keys.
+    ///
+    /// @throws IllegalArgumentException if two sections have the same key
     public Document {
         Set<String> keys = new HashSet<>();
         for (Section section : sections) {
@@ -46,7 +42,7 @@ public record Document(
         }
     }
 
-    /** A report without a usage error, and with the plain presentation. */
+    /// A report without a usage error, and with the plain presentation.
     public Document(
             String title,
             Status status,
@@ -57,34 +53,34 @@ public record Document(
         this(title, status, summary, sections, data, next, Optional.empty(), Presentation.PLAIN);
     }
 
-    /** A report without data for CSV, and without commands. */
+    /// A report without data for CSV, and without commands.
     public static Document of(String title, Status status, String summary, Iterable<? extends Section> sections) {
         return new Document(
                 title, status, summary, ImmutableList.copyOf(sections), Optional.empty(), ImmutableList.of());
     }
 
-    /** This report with a section after the others. */
+    /// This report with a section after the others.
     public Document with(Section last) {
         return withSections(Iterables.concat(sections, List.of(last)));
     }
 
-    /** This report with other sections. */
+    /// This report with other sections.
     public Document withSections(Iterable<? extends Section> all) {
         return new Document(title, status, summary, ImmutableList.copyOf(all), data, next, usageError, presentation);
     }
 
-    /** This report with another verdict. */
+    /// This report with another verdict.
     public Document withVerdict(Status newStatus, String newSummary) {
         return new Document(title, newStatus, newSummary, sections, data, next, usageError, presentation);
     }
 
-    /** This report with these commands to run next. */
+    /// This report with these commands to run next.
     public Document withNext(Iterable<Command> commands) {
         return new Document(
                 title, status, summary, sections, data, ImmutableList.copyOf(commands), usageError, presentation);
     }
 
-    /** This report with a changed presentation. Internal: may change in any release. */
+    /// This report with a changed presentation. Internal: may change in any release.
     public Document presented(UnaryOperator<Presentation> change) {
         return new Document(title, status, summary, sections, data, next, usageError, change.apply(presentation));
     }

@@ -2,11 +2,9 @@ package dsim.document;
 
 import com.google.common.collect.ImmutableList;
 
-/**
- * Running text, such as notes.
- *
- * @param key see {@link Section#key}
- * @param title see {@link Section#title}
- * @param paragraphs each without line breaks
- */
+/// Running text, such as notes.
+///
+/// @param key see [Section#key]
+/// @param title see [Section#title]
+/// @param paragraphs each without line breaks
 public record Paragraphs(String key, String title, ImmutableList<String> paragraphs) implements Section {}

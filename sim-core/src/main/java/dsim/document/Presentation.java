@@ -5,16 +5,15 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import java.util.Optional;
 
-/**
- * The wishes of a report about how people see it. JSON and CSV ignore them.
- *
- * @param verdictWords the words that people read in place of the names of some statuses
- * @param mainFigures the figures among these sections come before the report's other figures; the report need not
- *     contain them
- * @param closing the short answer ends with these sections, so that they neither scroll off the screen nor are left out
- * @param foldAfter a page shows the sections after this section only when the reader unfolds them
- * @param failure the failed check that each figure names
- */
+/// The wishes of a report about how people see it. JSON and CSV ignore them.
+///
+/// @param verdictWords the words that people read in place of the names of some statuses
+/// @param mainFigures the figures among these sections come before the report's other figures; the report need not
+///     contain them
+/// @param closing the short answer ends with these sections, so that they neither scroll off the screen nor are left
+///     out
+/// @param foldAfter a page shows the sections after this section only when the reader unfolds them
+/// @param failure the failed check that each figure names
 public record Presentation(
         ImmutableMap<Status, String> verdictWords,
         ImmutableList<Section> mainFigures,
@@ -23,7 +22,7 @@ public record Presentation(
         Optional<Failure> failure,
         ImmutableSet<Wish> wishes) {
 
-    /** The presentation of a report without wishes. */
+    /// The presentation of a report without wishes.
     public static final Presentation PLAIN = new Presentation(
             ImmutableMap.of(),
             ImmutableList.of(),
@@ -32,19 +31,19 @@ public record Presentation(
             Optional.empty(),
             ImmutableSet.of());
 
-    /** A wish that needs no value. */
+    /// A wish that needs no value.
     public enum Wish {
-        /** A page shows the first chart above the answer. */
+        /// A page shows the first chart above the answer.
         CHART_FIRST,
-        /** The short answer keeps all rows of its tables, because the user has asked for each row. */
+        /// The short answer keeps all rows of its tables, because the user has asked for each row.
         ALL_ROWS,
-        /** The short answer fills the screen, so only the whole report shows the next commands. */
+        /// The short answer fills the screen, so only the whole report shows the next commands.
         NEXT_ONLY_IN_DETAILS,
-        /** The user has asked for the page, so the short answer does not offer it. */
+        /// The user has asked for the page, so the short answer does not offer it.
         NO_OFFER_OF_PAGE
     }
 
-    /** Returns a copy in which people read {@code word} if the report has this status. */
+    /// Returns a copy in which people read `word` if the report has this status.
     public Presentation withVerdictWord(Status status, String word) {
         ImmutableMap<Status, String> words = ImmutableMap.<Status, String>builder()
                 .putAll(verdictWords)
@@ -53,7 +52,7 @@ public record Presentation(
         return new Presentation(words, mainFigures, closing, foldAfter, failure, wishes);
     }
 
-    /** Returns a copy for a partner that has answered, so that people read "no result" instead of "unreachable". */
+    /// Returns a copy for a partner that has answered, so that people read "no result" instead of "unreachable".
     public Presentation withAnsweringPartner() {
         return withVerdictWord(Status.UNREACHABLE, "no result");
     }

@@ -1,6 +1,6 @@
 package dsim.document;
 
-/** A part of a report. */
+/// A part of a report.
 public sealed interface Section
         permits Answer,
                 Facts,
@@ -15,17 +15,13 @@ public sealed interface Section
                 BoxDiagram,
                 ArrowDiagram {
 
-    /**
-     * The name of this section in JSON, unique within the report and stable across versions, such as {@code checks}.
-     * Empty: the section is not in JSON; but facts with an empty key become members of the report's object itself.
-     */
+    /// The name of this section in JSON, unique within the report and stable across versions, such as `checks`. Empty:
+    /// the section is not in JSON; but facts with an empty key become members of the report's object itself.
     default String key() {
         return "";
     }
 
-    /**
-     * Returns the heading of this section. Facts and paragraphs may do without one; other sections without one are not
-     * shown to people.
-     */
+    /// Returns the heading of this section. Facts and paragraphs may do without one; other sections without one are not
+    /// shown to people.
     String title();
 }

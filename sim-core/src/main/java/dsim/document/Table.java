@@ -11,25 +11,21 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * A section of a report with columns and rows.
- *
- * @param key see {@link Section#key}; in JSON the section is a list with an object for each row
- * @param title see {@link Section#title}
- * @param columns at least one
- * @param leading number of columns, from the first on, that say what a row is about; they are repeated where a table is
- *     too wide for plain text
- * @param rows each with a value for every column; immutable
- */
+/// A section of a report with columns and rows.
+///
+/// @param key see [Section#key]; in JSON the section is a list with an object for each row
+/// @param title see [Section#title]
+/// @param columns at least one
+/// @param leading number of columns, from the first on, that say what a row is about; they are repeated where a table
+///     is too wide for plain text
+/// @param rows each with a value for every column; immutable
 public record Table(
         String key, String title, ImmutableList<Column> columns, int leading, List<ImmutableList<Value>> rows)
         implements Section {
 
-    /**
-     * Checks the shape.
-     *
-     * @throws IllegalArgumentException if there is no column, or a row has more or fewer values than there are columns
-     */
+    /// Checks the shape.
+    ///
+    /// @throws IllegalArgumentException if there is no column, or a row has more or fewer values than there are columns
     public Table {
         if (leading < 1 || leading > columns.size()) {
             throw new IllegalArgumentException(leading + " of " + columns.size() + " columns lead: at least 1 has to");
@@ -47,7 +43,7 @@ public record Table(
         }
     }
 
-    /** Rows whose list is made when it is first read. */
+    /// Rows whose list is made when it is first read.
     private static final class Deferred extends AbstractList<ImmutableList<Value>> {
 
         private final Supplier<List<ImmutableList<Value>>> rows;
@@ -67,22 +63,18 @@ public record Table(
         }
     }
 
-    /** A table without rows, led by its first column. */
+    /// A table without rows, led by its first column.
     public static Builder titled(String key, String title, Column... columns) {
         return new Builder(key, title, ImmutableList.copyOf(columns));
     }
 
-    /**
-     * A table with a row for each record, without columns yet. The records are read once, when the rows are computed.
-     */
+    /// A table with a row for each record, without columns yet. The records are read once, when the rows are computed.
     public static <R> Columns<R> of(String key, String title, Iterable<R> records) {
         return new Columns<>(key, title, records);
     }
 
-    /**
-     * Collects the columns of a table. Each computes its values from the records, as objects that
-     * {@link Value#of(Object)} accepts.
-     */
+    /// Collects the columns of a table. Each computes its values from the records, as objects that [Value#of(Object)]
+    /// accepts.
     public static final class Columns<R> {
 
         private final String key;
@@ -102,7 +94,7 @@ public record Table(
             return with(Column.words(column, name), value);
         }
 
-        /** Adds a column of numbers without a unit. */
+        /// Adds a column of numbers without a unit.
         public Columns<R> numbers(String column, String name, Function<R, ?> value) {
             return with(Column.numbers(column, name, ""), value);
         }
@@ -113,7 +105,7 @@ public record Table(
             return this;
         }
 
-        /** Sets how many columns say what a row is about. */
+        /// Sets how many columns say what a row is about.
         public Columns<R> leading(int count) {
             leading = count;
             return this;
@@ -128,7 +120,7 @@ public record Table(
                     ImmutableList.copyOf(Iterables.transform(records, this::row)));
         }
 
-        /** The table, which computes a row whenever it is read. For large tables that only some formats show. */
+        /// The table, which computes a row whenever it is read. For large tables that only some formats show.
         public Table deferred() {
             return new Table(
                     key,
@@ -143,7 +135,7 @@ public record Table(
         }
     }
 
-    /** Collects the rows of a table. */
+    /// Collects the rows of a table.
     public static final class Builder {
 
         private final String key;
@@ -158,13 +150,13 @@ public record Table(
             this.columns = columns;
         }
 
-        /** Sets how many columns say what a row is about. */
+        /// Sets how many columns say what a row is about.
         public Builder leading(int count) {
             leading = count;
             return this;
         }
 
-        /** Adds a row of values, or of objects that {@link Value#of(Object)} accepts. */
+        /// Adds a row of values, or of objects that [Value#of(Object)] accepts.
         public Builder row(Object... values) {
             rows.add(Arrays.stream(values).map(Value::of).collect(ImmutableList.toImmutableList()));
             return this;

@@ -11,13 +11,11 @@ import java.net.NoRouteToHostException;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Optional;
 
-/** Why an attempt to connect to one IP address has failed. */
+/// Why an attempt to connect to one IP address has failed.
 record ConnectFailure(DisconnectReason reason, Optional<DisconnectCause> cause) {
 
-    /**
-     * Java has no exception of its own for most errors of the operating system, so their messages have to tell them
-     * apart.
-     */
+    /// Java has no exception of its own for most errors of the operating system, so their messages have to tell them
+    /// apart.
     static ConnectFailure of(Throwable thrown) {
         String message = Strings.nullToEmpty(Throwables.getRootCause(thrown).getMessage());
         if (thrown instanceof ConnectTimeoutException || message.contains("timed out")) {
@@ -36,15 +34,13 @@ record ConnectFailure(DisconnectReason reason, Optional<DisconnectCause> cause) 
         return new ConnectFailure(reason, Optional.of(new DisconnectCause(kind, detail)));
     }
 
-    /**
-     * The failure to report for a host with several addresses. An attempt that had a route says more about the peer
-     * than, for example, a later attempt at an IPv6 address on a line without IPv6.
-     */
+    /// The failure to report for a host with several addresses. An attempt that had a route says more about the peer
+    /// than, for example, a later attempt at an IPv6 address on a line without IPv6.
     ConnectFailure after(Optional<ConnectFailure> earlier) {
         return cause.isPresent() ? earlier.orElse(this) : this;
     }
 
-    /** Whether the attempt got no answer at all, not even an error. */
+    /// Whether the attempt got no answer at all, not even an error.
     boolean isUnanswered() {
         return reason == DisconnectReason.TIMED_OUT && cause.isEmpty();
     }

@@ -9,19 +9,19 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** A node's side of a stream connection, with the received bytes of an incomplete message. */
+/// A node's side of a stream connection, with the received bytes of an incomplete message.
 final class Connection {
 
     private static final byte[] NOTHING = {};
 
-    /** An empty buffer of at most this size is kept. */
+    /// An empty buffer of at most this size is kept.
     private static final int KEPT_BUFFER_MAX = 1 << 16;
 
     enum State {
         OPEN,
-        /** The peer has closed its side, and may wait for an answer. */
+        /// The peer has closed its side, and may wait for an answer.
         HALF_CLOSED,
-        /** This side has ended. The actor is not notified of anything more. */
+        /// This side has ended. The actor is not notified of anything more.
         OVER
     }
 
@@ -29,35 +29,33 @@ final class Connection {
     final boolean isAccepted;
     final Codec<Object> codec;
 
-    /** The peer's socket; on a connection that this node opens, the address it connects to. */
+    /// The peer's socket; on a connection that this node opens, the address it connects to.
     final Address socket;
 
-    /** The address by which the actor knows the peer. */
+    /// The address by which the actor knows the peer.
     Address peer;
 
-    /** The address under which sends find this connection. */
+    /// The address under which sends find this connection.
     Address key;
 
-    /** The number of the timer that fires when the connection is open, if the actor has asked for one. */
+    /// The number of the timer that fires when the connection is open, if the actor has asked for one.
     OptionalLong openTimer = OptionalLong.empty();
 
     State state = State.OPEN;
     boolean hasReceived;
 
-    /**
-     * Whether something was sent after the peer had closed its side: the peer may have closed the other side as well.
-     */
+    /// Whether something was sent after the peer had closed its side: the peer may have closed the other side as well.
     boolean isAnsweredLate;
 
     private @Nullable OutboundChannel outbound;
 
-    /** The unread bytes: {@code unread[unreadFrom..unreadTo)}. */
+    /// The unread bytes: `unread[unreadFrom..unreadTo)`.
     private byte[] unread = NOTHING;
 
     private int unreadFrom;
     private int unreadTo;
 
-    /** Whether {@link #append} returned a view of {@link #unread}. */
+    /// Whether [#append] returned a view of [#unread].
     private boolean isReadingUnread;
 
     Connection(int number, boolean isAccepted, Address socket, Codec<Object> codec) {
@@ -81,10 +79,7 @@ final class Connection {
         return state == State.OVER;
     }
 
-    /**
-     * Returns the unread bytes followed by the received ones. Pass the bytes that remain after reading to
-     * {@link #keep}.
-     */
+    /// Returns the unread bytes followed by the received ones. Pass the bytes that remain after reading to [#keep].
     ByteBuffer append(ByteBuffer received) {
         isReadingUnread = unreadFrom < unreadTo;
         if (!isReadingUnread) {
@@ -108,7 +103,7 @@ final class Connection {
         }
     }
 
-    /** Keeps the bytes that {@link #append} returned and that were not read. */
+    /// Keeps the bytes that [#append] returned and that were not read.
     void keep(ByteBuffer remaining) {
         if (isReadingUnread) {
             unreadFrom = unreadTo - remaining.remaining();

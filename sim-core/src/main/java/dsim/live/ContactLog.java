@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Collects the {@link Contacts} of a host. */
+/// Collects the [Contacts] of a host.
 @SuppressWarnings("FutureReturnValueIgnored") // adding a listener cannot fail
 final class ContactLog {
 
-    /** Other programs decide to which addresses a node connects, so their number is limited. */
+    /// Other programs decide to which addresses a node connects, so their number is limited.
     private static final int ADDRESSES_MAX = 10_000;
 
     private final Set<Address> reached = new LinkedHashSet<>();
@@ -45,7 +45,7 @@ final class ContactLog {
         }
     }
 
-    /** A connection from another node of this host does not show that other programs can connect. */
+    /// A connection from another node of this host does not show that other programs can connect.
     void onAccepted(InetSocketAddress from) {
         hasAccepted = hasAccepted || outgoing.stream().noneMatch(own -> from.equals(own.localAddress()));
     }

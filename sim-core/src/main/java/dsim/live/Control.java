@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the control of a host on its sockets. */
+/// Implements the control of a host on its sockets.
 @SuppressWarnings("FutureReturnValueIgnored") // the sockets report the exceptions of tasks
 final class Control implements HostControl<Input.Planned> {
 
@@ -24,7 +24,7 @@ final class Control implements HostControl<Input.Planned> {
     private final Sockets sockets;
     private final Function<String, LiveNode> nodes;
 
-    /** The event loop alone would not keep the order of tasks with the same time. */
+    /// The event loop alone would not keep the order of tasks with the same time.
     private final PriorityQueue<Task> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Task::nanos).thenComparingLong(Task::order));
 
@@ -41,7 +41,7 @@ final class Control implements HostControl<Input.Planned> {
         this.nodes = nodes;
     }
 
-    /** Starts a node after a delay, and before the other tasks of that time. */
+    /// Starts a node after a delay, and before the other tasks of that time.
     void start(LiveNode node, long afterNanos) {
         if (afterNanos == 0) {
             startingAtOnce.add(node);
@@ -53,10 +53,8 @@ final class Control implements HostControl<Input.Planned> {
         }
     }
 
-    /**
-     * Starts the nodes without a delay, and schedules the tasks that were added before the run. Called on the event
-     * loop.
-     */
+    /// Starts the nodes without a delay, and schedules the tasks that were added before the run. Called on the event
+    /// loop.
     void begin() {
         startingAtOnce.forEach(sockets::admit);
         afterStarts.forEach(this::run);
@@ -75,9 +73,8 @@ final class Control implements HostControl<Input.Planned> {
         scheduleNext();
     }
 
-    /**
-     * Each task gets its own turn of the event loop, because a closed port is free for a restart only in the next turn.
-     */
+    /// Each task gets its own turn of the event loop, because a closed port is free for a restart only in the next
+    /// turn.
     private void scheduleNext() {
         if (wake != null) {
             wake.cancel(false);

@@ -10,16 +10,14 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Collects the latest {@linkplain Conversation conversations} of a host, by the address of the other program's socket.
- */
+/// Collects the latest [conversations][Conversation] of a host, by the address of the other program's socket.
 final class ConversationLog {
 
     private static final int CONVERSATIONS_MAX = 1000;
 
     private final Map<Address, Conversation> byPeer = new LinkedHashMap<>();
 
-    /** A further connection to the same server continues the conversation, whereas each caller begins a new one. */
+    /// A further connection to the same server continues the conversation, whereas each caller begins a new one.
     void onStage(Address peer, Stage stage, long nanos) {
         Conversation known = byPeer.get(peer);
         if (known == null || known.stage() == Stage.CONNECTING || stage == Stage.CALLED) {
@@ -31,7 +29,7 @@ final class ConversationLog {
         byPeer.computeIfPresent(peer, (_, known) -> known.stage() == Stage.CONNECTING ? null : known);
     }
 
-    /** Keeps the first bytes that the codec is about to read. */
+    /// Keeps the first bytes that the codec is about to read.
     void onBytes(Connection connection, ByteBuffer received, long nanos) {
         Conversation known = byPeer.get(connection.socket);
         if (known != null && !connection.isOver()) {
@@ -56,7 +54,7 @@ final class ConversationLog {
         byPeer.computeIfPresent(peer, (_, known) -> known.closed());
     }
 
-    /** A caller that has stated its address gets a conversation under that address, because events use it too. */
+    /// A caller that has stated its address gets a conversation under that address, because events use it too.
     void onUnreadable(Address peer, ByteBuffer frame, String reason, long nanos) {
         put(byPeer.getOrDefault(peer, new Conversation(peer, Stage.HEARD, ByteString.empty(), nanos, false))
                 .refused(

@@ -3,7 +3,7 @@ package dsim.live;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** Holds datagrams back for the latency of an emulated network, and releases them in the order of their times. */
+/// Holds datagrams back for the latency of an emulated network, and releases them in the order of their times.
 final class DelayLine {
 
     private record Held(long dueNanos, long order, Runnable release) {}
@@ -23,7 +23,7 @@ final class DelayLine {
         sockets.schedule(() -> releaseUpTo(dueNanos), dueNanos - sockets.nanos());
     }
 
-    /** The event loop alone would not keep the order of datagrams that are due a few nanoseconds apart. */
+    /// The event loop alone would not keep the order of datagrams that are due a few nanoseconds apart.
     private void releaseUpTo(long nanos) {
         while (!held.isEmpty() && held.element().dueNanos() <= nanos) {
             Held next = held.remove();

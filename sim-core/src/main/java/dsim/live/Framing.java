@@ -13,7 +13,7 @@ import dsim.network.DropReason;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Encodes and decodes the messages of a node, and reports those that cannot be. */
+/// Encodes and decodes the messages of a node, and reports those that cannot be.
 final class Framing {
 
     private static final int SHOWN_BYTES = 64;
@@ -24,11 +24,9 @@ final class Framing {
     private final Optional<Schema> recordedMessages;
     private final ByteSink sink = new ByteSink();
 
-    /**
-     * A new one.
-     *
-     * @param recordedMessages the schema of messages, if they are recorded instead of bytes
-     */
+    /// A new one.
+    ///
+    /// @param recordedMessages the schema of messages, if they are recorded instead of bytes
     Framing(StepLog log, Optional<Schema> recordedMessages) {
         this.log = log;
         this.recordedMessages = recordedMessages;
@@ -38,18 +36,16 @@ final class Framing {
         return recordedMessages.isPresent();
     }
 
-    /** A message as it is recorded. */
+    /// A message as it is recorded.
     ByteString record(Object message) {
         ByteSink out = new ByteSink();
         recordedMessages.orElseThrow().write(message, out);
         return ByteString.of(out.toByteArray());
     }
 
-    /**
-     * A recorded message.
-     *
-     * @throws IllegalArgumentException if it is damaged
-     */
+    /// A recorded message.
+    ///
+    /// @throws IllegalArgumentException if it is damaged
     Object read(ByteString recorded) {
         try {
             ByteSource in = ByteSource.of(recorded.toByteArray());
@@ -63,7 +59,7 @@ final class Framing {
         }
     }
 
-    /** Encodes a message that the actor sends; empty if it is dropped, since it is too large. */
+    /// Encodes a message that the actor sends; empty if it is dropped, since it is too large.
     Optional<byte[]> encode(Codec<Object> codec, Address to, Object message) {
         sink.clear();
         try {
@@ -81,11 +77,9 @@ final class Framing {
         return Optional.of(bytes);
     }
 
-    /**
-     * Decodes the next message. An unexpected exception of the codec means that the bytes are malformed, too.
-     *
-     * @param isLast whether the stream ends with these bytes
-     */
+    /// Decodes the next message. An unexpected exception of the codec means that the bytes are malformed, too.
+    ///
+    /// @param isLast whether the stream ends with these bytes
     static Optional<Decoded<Object>> decode(Codec<Object> codec, ByteBuffer in, boolean isLast)
             throws MalformedMessageException {
         try {
@@ -95,7 +89,7 @@ final class Framing {
         }
     }
 
-    /** Malformed bytes in words. */
+    /// Malformed bytes in words.
     static String describe(MalformedMessageException malformed, ByteBuffer in) {
         byte[] shown = new byte[Math.min(SHOWN_BYTES, in.limit())];
         in.duplicate().rewind().get(shown);
@@ -103,13 +97,13 @@ final class Framing {
         return "bytes " + hex + " (" + malformed.getMessage() + ")";
     }
 
-    /** Reports received bytes that are dropped. */
+    /// Reports received bytes that are dropped.
     void drop(Address from, String what, int bytes, DropReason reason) {
         log.effect(() -> "drops " + what + " from " + from);
         log.droppedInbound(from, what, bytes, reason);
     }
 
-    /** Where a sender can be reached. One that listens on all interfaces has the host of its socket. */
+    /// Where a sender can be reached. One that listens on all interfaces has the host of its socket.
     static Address reachable(Address stated, Address socket) {
         return stated.host().equals(ANY_IPV4) || stated.host().equals(ANY_IPV6)
                 ? Address.of(socket.host(), stated.port())

@@ -2,10 +2,8 @@ package dsim.live;
 
 import dsim.actor.Address;
 
-/**
- * Warns once if a node is addressed by a host name. Actors see IP addresses, so an actor that compares addresses would
- * fail silently.
- */
+/// Warns once if a node is addressed by a host name. Actors see IP addresses, so an actor that compares addresses would
+/// fail silently.
 final class HostNames {
 
     private volatile boolean isSilent;
@@ -14,7 +12,7 @@ final class HostNames {
         isSilent = true;
     }
 
-    /** Looks at an address at which a node listens, or to which a listening node sends. */
+    /// Looks at an address at which a node listens, or to which a listening node sends.
     void onUsed(Address address) {
         if (!isSilent && Resolver.literal(address).isEmpty()) {
             isSilent = true;

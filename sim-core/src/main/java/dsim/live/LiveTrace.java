@@ -11,7 +11,7 @@ import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
 import java.util.Optional;
 
-/** Sends the trace events of all nodes of a host to the registered sinks. */
+/// Sends the trace events of all nodes of a host to the registered sinks.
 final class LiveTrace {
 
     private final TraceDispatcher dispatcher;
@@ -47,7 +47,7 @@ final class LiveTrace {
         dispatcher.emit(kind, at, node, subject);
     }
 
-    /** Reports an event of a message. */
+    /// Reports an event of a message.
     void emit(Kind kind, long at, Address node, Address peer, Object message, int bytes, String reason) {
         dispatcher.emit(kind, at, node, peer, message, ++messages, bytes, reason);
     }
@@ -60,12 +60,12 @@ final class LiveTrace {
         dispatcher.emitDisconnect(at, node, peer, reason, cause);
     }
 
-    /** Thrown when a sink throws, possibly during a handler. An error, so that the actor is not held responsible. */
+    /// Thrown when a sink throws, possibly during a handler. An error, so that the actor is not held responsible.
     static final class SinkFailure extends Error {
 
         private static final long serialVersionUID = 1;
 
-        /** The exception that the sink threw. */
+        /// The exception that the sink threw.
         final Throwable thrown;
 
         SinkFailure(Throwable thrown) {

@@ -11,10 +11,8 @@ import java.nio.channels.SocketChannel;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Holds the ports of nodes that have not started, with sockets that neither accept nor read, so that no other socket
- * gets them.
- */
+/// Holds the ports of nodes that have not started, with sockets that neither accept nor read, so that no other socket
+/// gets them.
 final class ReservedPorts {
 
     private final Map<LiveNode, NetworkChannel> sockets = new HashMap<>();

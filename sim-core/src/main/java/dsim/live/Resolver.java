@@ -18,7 +18,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Resolves host names on threads of its own, since a lookup may take long. */
+/// Resolves host names on threads of its own, since a lookup may take long.
 final class Resolver {
 
     private static final int THREADS = 4;
@@ -27,11 +27,9 @@ final class Resolver {
     private final Executor loop;
     private final ExecutorService lookups;
 
-    /**
-     * A resolver.
-     *
-     * @param loop runs the callbacks
-     */
+    /// A resolver.
+    ///
+    /// @param loop runs the callbacks
     Resolver(Executor loop) {
         this.loop = loop;
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
@@ -45,7 +43,7 @@ final class Resolver {
         this.lookups = pool;
     }
 
-    /** The socket address if the host is an IP address; else empty. */
+    /// The socket address if the host is an IP address; else empty.
     static Optional<InetSocketAddress> literal(Address address) {
         byte[] digits = NetUtil.createByteArrayFromIpAddressString(address.host());
         if (digits == null) {
@@ -58,11 +56,9 @@ final class Resolver {
         }
     }
 
-    /**
-     * Resolves an address.
-     *
-     * @param callback receives the socket addresses; none if the host is unknown
-     */
+    /// Resolves an address.
+    ///
+    /// @param callback receives the socket addresses; none if the host is unknown
     void resolve(Address address, Consumer<ImmutableList<InetSocketAddress>> callback) {
         try {
             lookups.execute(() -> {
@@ -74,7 +70,7 @@ final class Resolver {
         }
     }
 
-    /** Resolves an address, and waits for the result. Empty if the host is unknown. */
+    /// Resolves an address, and waits for the result. Empty if the host is unknown.
     static ImmutableList<InetSocketAddress> lookUp(Address address) {
         Optional<InetSocketAddress> literal = literal(address);
         if (literal.isPresent()) {
@@ -89,7 +85,7 @@ final class Resolver {
         }
     }
 
-    /** The address of a socket, with its IP address as the host. */
+    /// The address of a socket, with its IP address as the host.
     static Address address(InetSocketAddress socket) {
         InetAddress host = socket.getAddress();
         String digits = host instanceof Inet6Address ? NetUtil.toAddressString(host) : host.getHostAddress();

@@ -49,11 +49,11 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The sockets and timers of a host. Everything but name lookups runs on one event-loop thread. */
+/// The sockets and timers of a host. Everything but name lookups runs on one event-loop thread.
 @SuppressWarnings("FutureReturnValueIgnored") // the handlers of a channel receive its errors
 final class Sockets implements IoDriver {
 
-    /** A connection ends if more unsent bytes than this are queued. */
+    /// A connection ends if more unsent bytes than this are queued.
     static final int QUEUE_BYTES = 16 << 20;
 
     private static final WriteBufferWaterMark MARKS = new WriteBufferWaterMark(64 << 10, 1 << 20);
@@ -67,7 +67,7 @@ final class Sockets implements IoDriver {
 
     private static final long GRACE_MILLIS = 500;
 
-    /** A goodbye may need a name lookup and a new connection, so it gets more time than queued output. */
+    /// A goodbye may need a name lookup and a new connection, so it gets more time than queued output.
     private static final long GOODBYE_MILLIS = 1000;
 
     static {
@@ -77,7 +77,7 @@ final class Sockets implements IoDriver {
 
     private volatile long origin = System.nanoTime();
 
-    /** The wall clock time at {@link #origin}. */
+    /// The wall clock time at [#origin].
     private volatile Instant wallOrigin = Instant.now();
 
     private final MultiThreadIoEventLoopGroup group =
@@ -105,18 +105,16 @@ final class Sockets implements IoDriver {
     private volatile boolean isOver;
     private volatile boolean saysGoodbye;
 
-    /**
-     * Sockets without nodes. The callbacks run on the event loop.
-     *
-     * @param failed receives exceptions of actors
-     * @param broken receives other exceptions, which end the run
-     */
+    /// Sockets without nodes. The callbacks run on the event loop.
+    ///
+    /// @param failed receives exceptions of actors
+    /// @param broken receives other exceptions, which end the run
     Sockets(Consumer<NodeFailure> failed, Consumer<Throwable> broken) {
         this.failed = failed;
         this.broken = broken;
     }
 
-    /** The monotonic time since the run began. */
+    /// The monotonic time since the run began.
     long nanos() {
         return System.nanoTime() - origin;
     }
@@ -127,7 +125,7 @@ final class Sockets implements IoDriver {
 
     // ---- before the run
 
-    /** Binds a TCP port. Connections wait until the node starts. */
+    /// Binds a TCP port. Connections wait until the node starts.
     Channel bindStream(Address at) throws EndpointException {
         return bound(
                 at,
@@ -150,7 +148,7 @@ final class Sockets implements IoDriver {
                         }));
     }
 
-    /** Binds a UDP port. Datagrams wait until the node starts. */
+    /// Binds a UDP port. Datagrams wait until the node starts.
     Channel bindDatagram(Address at) throws EndpointException {
         UdpEndpoint endpoint = new UdpEndpoint(this);
         return bound(
@@ -180,7 +178,7 @@ final class Sockets implements IoDriver {
         return found.getFirst();
     }
 
-    /** On the event loop, registering and binding are complete at once, so this method works there too. */
+    /// On the event loop, registering and binding are complete at once, so this method works there too.
     private static Channel bound(Address at, AbstractBootstrap<?, ?> bootstrap) throws EndpointException {
         InetSocketAddress socket = socketOf(at);
         ChannelFuture done = bootstrap.register().awaitUninterruptibly();
@@ -216,7 +214,7 @@ final class Sockets implements IoDriver {
         script = planned;
     }
 
-    /** Assigns a bound channel to a node. */
+    /// Assigns a bound channel to a node.
     void serve(LiveNode node, Channel channel) {
         listening.put(node, channel);
         nodesByChannel.put(channel, node);
@@ -227,7 +225,7 @@ final class Sockets implements IoDriver {
         }
     }
 
-    /** Closes the ports of nodes that start later, so that they are down until then. Not called on the event loop. */
+    /// Closes the ports of nodes that start later, so that they are down until then. Not called on the event loop.
     void closeUntilStart(Set<LiveNode> late) {
         Map<LiveNode, Channel> channels = Maps.filterKeys(listening, late::contains);
         channels.values().forEach(channel -> channel.close().awaitUninterruptibly());
@@ -237,18 +235,18 @@ final class Sockets implements IoDriver {
 
     // ---- the run
 
-    /** Sets the beginning of the run. */
+    /// Sets the beginning of the run.
     void begin() {
         origin = System.nanoTime();
         wallOrigin = Instant.now();
     }
 
-    /** Runs the task that starts the nodes without a delay, and waits for it. */
+    /// Runs the task that starts the nodes without a delay, and waits for it.
     void awaitStarts(Runnable first) throws InterruptedException {
         loop.schedule(first, 0, TimeUnit.NANOSECONDS).await();
     }
 
-    /** Starts a node, and then accepts connections and datagrams. */
+    /// Starts a node, and then accepts connections and datagrams.
     void admit(LiveNode node) {
         step(node, node::start);
         loop.execute(() -> listenIfRunning(node)); // a new listening channel is ready only after the present task
@@ -261,7 +259,7 @@ final class Sockets implements IoDriver {
         }
     }
 
-    /** Binds the port of a node that was down. */
+    /// Binds the port of a node that was down.
     void listenAgain(LiveNode node) {
         if (listening.containsKey(node)) {
             reserved.release(node);
@@ -275,10 +273,8 @@ final class Sockets implements IoDriver {
         }
     }
 
-    /**
-     * Adapts the sockets of a node to the state in which a fault has left it. A paused node does not read, so its input
-     * waits in the operating system, like the input of a stopped process.
-     */
+    /// Adapts the sockets of a node to the state in which a fault has left it. A paused node does not read, so its
+    /// input waits in the operating system, like the input of a stopped process.
     void followState(LiveNode node, long at) {
         connections.stream().filter(connection -> connection.belongsTo(node)).forEach(TcpConnection::updateReading);
         if (node.isCrashed()) {
@@ -292,7 +288,7 @@ final class Sockets implements IoDriver {
         }
     }
 
-    /** Runs a step now, or keeps it until its paused node resumes or crashes. */
+    /// Runs a step now, or keeps it until its paused node resumes or crashes.
     void runOrDefer(LiveNode node, long at, LongConsumer step) {
         if (node.isPaused()) {
             deferred.put(node, step);
@@ -305,19 +301,19 @@ final class Sockets implements IoDriver {
         return timers.longestDelay();
     }
 
-    /** Whether no timer is set, and no datagram is held back. */
+    /// Whether no timer is set, and no datagram is held back.
     boolean isIdle() {
         return timers.isEmpty() && delayed.isEmpty();
     }
 
-    /** Runs a step of a node and flushes its output. Does nothing if the run or the node has ended. */
+    /// Runs a step of a node and flushes its output. Does nothing if the run or the node has ended.
     void step(LiveNode node, LongConsumer step) {
         if (!node.isDown()) {
             run(at -> runOrDefer(node, at, step));
         }
     }
 
-    /** Runs a step at the present time and flushes its output, unless the run has ended. An exception ends the run. */
+    /// Runs a step at the present time and flushes its output, unless the run has ended. An exception ends the run.
     void run(LongConsumer step) {
         if (!isOver) {
             runAndFlush(step);
@@ -342,14 +338,14 @@ final class Sockets implements IoDriver {
         broken.accept(thrown);
     }
 
-    /** Delivers an answer of a storage, unless the actor that has asked for it has crashed. */
+    /// Delivers an answer of a storage, unless the actor that has asked for it has crashed.
     private void stored(LiveNode node, int start, Object answer) {
         if (node.starts() == start) {
             step(node, at -> node.receiveStored(at, answer));
         }
     }
 
-    /** Makes the end of the current step flush a channel. */
+    /// Makes the end of the current step flush a channel.
     @SuppressWarnings("ReferenceEquality") // a channel is equal only to itself
     void flushLater(Channel channel) {
         if (unflushed.isEmpty() || unflushed.getLast() != channel) {
@@ -373,9 +369,8 @@ final class Sockets implements IoDriver {
         channel.pipeline().addLast(TcpConnection.accept(this, node, channel));
     }
 
-    /**
-     * Ends the connection that has been idle longest, if a remote host has too many, or if there are too many in total.
-     */
+    /// Ends the connection that has been idle longest, if a remote host has too many, or if there are too many in
+    /// total.
     private void makeRoomFor(InetAddress host) {
         ImmutableList<TcpConnection> sameHost = connections.stream()
                 .filter(connection -> connection.isAcceptedFrom(host))
@@ -387,11 +382,9 @@ final class Sockets implements IoDriver {
         }
     }
 
-    /**
-     * Connects to a peer.
-     *
-     * @param self the address of the node, which becomes the source of the connection if it can
-     */
+    /// Connects to a peer.
+    ///
+    /// @param self the address of the node, which becomes the source of the connection if it can
     void connect(
             TcpConnection connection,
             Address self,
@@ -414,7 +407,7 @@ final class Sockets implements IoDriver {
         contacts.onConnecting(connecting.channel());
     }
 
-    /** Peers know a node by its IP address, so one that listens at a particular address connects from there. */
+    /// Peers know a node by its IP address, so one that listens at a particular address connects from there.
     private static @Nullable InetSocketAddress source(Address self, InetAddress peer) {
         InetAddress host = Resolver.literal(Address.of(self.host(), 0))
                 .map(InetSocketAddress::getAddress)
@@ -476,7 +469,7 @@ final class Sockets implements IoDriver {
         });
     }
 
-    /** A datagram on its way survives the crash of its sender, although the crash has closed the sender's socket. */
+    /// A datagram on its way survives the crash of its sender, although the crash has closed the sender's socket.
     private void deliverWithoutSocket(Address from, Address to, byte[] datagram) {
         udpEndpoints.keySet().stream()
                 .filter(node -> node.address.equals(to) && node.isUp())
@@ -524,12 +517,12 @@ final class Sockets implements IoDriver {
 
     // ---- the end
 
-    /** Prevents further steps. */
+    /// Prevents further steps.
     void stop() {
         isOver = true;
     }
 
-    /** Lets the nodes take their last step after {@link #stop}. Not called on the event loop. */
+    /// Lets the nodes take their last step after [#stop]. Not called on the event loop.
     void fireFinalTimers() {
         loop.submit(() -> deadlines
                         .keySet()
@@ -541,7 +534,7 @@ final class Sockets implements IoDriver {
                 .awaitUninterruptibly(GRACE_MILLIS);
     }
 
-    /** Sends queued output and closes all connections. Not called on the event loop. */
+    /// Sends queued output and closes all connections. Not called on the event loop.
     void close() {
         isOver = true;
         try {

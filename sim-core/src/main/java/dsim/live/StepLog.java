@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reports what a node does in a step: as trace events, and to the recorder if there is one. */
+/// Reports what a node does in a step: as trace events, and to the recorder if there is one.
 final class StepLog {
 
-    /** A longer effect is recorded as its first half and a hash. */
+    /// A longer effect is recorded as its first half and a hash.
     private static final int EFFECT_LENGTH_MAX = 2000;
 
     private final String name;
@@ -39,17 +39,15 @@ final class StepLog {
         now = at;
     }
 
-    /** The time of the current step, in nanoseconds since the run began. */
+    /// The time of the current step, in nanoseconds since the run began.
     long now() {
         return now;
     }
 
-    /**
-     * Ends the step, and records it.
-     *
-     * @param clock the wall clock time that the actor has read, if it has
-     * @param cause the cause for which a connection has ended in this step
-     */
+    /// Ends the step, and records it.
+    ///
+    /// @param clock the wall clock time that the actor has read, if it has
+    /// @param cause the cause for which a connection has ended in this step
     void end(Supplier<Input> input, Optional<Instant> clock, Optional<DisconnectCause> cause) {
         if (recorder.isPresent()) {
             Step step = new Step(name, now, input.get(), clock, ImmutableList.copyOf(effects));
@@ -66,7 +64,7 @@ final class StepLog {
         return recorder.isPresent();
     }
 
-    /** Records an effect: a line of text. */
+    /// Records an effect: a line of text.
     void effect(Supplier<String> line) {
         if (recorder.isPresent()) {
             String text = line.get();
@@ -94,7 +92,7 @@ final class StepLog {
         trace.fault(kind, now, entry.fault().kind().toString(), entry.text(), parts);
     }
 
-    /** Reports a client's request to a node that is down. */
+    /// Reports a client's request to a node that is down.
     void refused(Address client, Object request) {
         trace.refused(now, client, address, request);
     }

@@ -10,12 +10,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Handles the requests to the storages of a host, in their order. If it falls behind, nodes have to wait, and so do the
- * peers that send to them: the amount of data in memory is limited.
- *
- * <p>All actors pause when 1,024 requests are waiting. If a storage fails, the run ends.
- */
+/// Handles the requests to the storages of a host, in their order. If it falls behind, nodes have to wait, and so do
+/// the peers that send to them: the amount of data in memory is limited.
+///
+/// All actors pause when 1,024 requests are waiting. If a storage fails, the run ends.
 final class StorageThread {
 
     private static final int PENDING_MAX = 1024;
@@ -27,11 +25,9 @@ final class StorageThread {
     private final ExecutorService thread =
             Executors.newFixedThreadPool(1, new DefaultThreadFactory("dsim-storage", true));
 
-    /**
-     * No storages yet. All callbacks run on the storage thread.
-     *
-     * @param failed receives exceptions of storages
-     */
+    /// No storages yet. All callbacks run on the storage thread.
+    ///
+    /// @param failed receives exceptions of storages
     StorageThread(Consumer<Throwable> failed) {
         this.failed = failed;
     }
@@ -40,7 +36,7 @@ final class StorageThread {
         storages.put(node, storage);
     }
 
-    /** Handles a request later. */
+    /// Handles a request later.
     void handle(LiveNode node, Object request, Consumer<Object> answered) {
         Storage<Object> storage = storages.get(node);
         if (storage == null) {
@@ -58,7 +54,7 @@ final class StorageThread {
         });
     }
 
-    /** Waits for the requests made so far. */
+    /// Waits for the requests made so far.
     void close() {
         thread.shutdown();
         try {

@@ -12,16 +12,14 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The timers of all nodes, ordered by due time, then by the order in which they were set.
- *
- * <p>All nodes share one thread, which may fall behind. A node must not time out on an answer that is waiting in its
- * socket, or on a request that is waiting in its peer's socket. So the event loop first reads the sockets until a turn
- * finds nothing, and only then do the due timers fire.
- */
+/// The timers of all nodes, ordered by due time, then by the order in which they were set.
+///
+/// All nodes share one thread, which may fall behind. A node must not time out on an answer that is waiting in its
+/// socket, or on a request that is waiting in its peer's socket. So the event loop first reads the sockets until a turn
+/// finds nothing, and only then do the due timers fire.
 final class TimerQueue {
 
-    /** Due timers wait for at most this many turns of the event loop, so that a flood of input cannot starve them. */
+    /// Due timers wait for at most this many turns of the event loop, so that a flood of input cannot starve them.
     private static final int TURNS_MAX = 8;
 
     private record Entry(long dueNanos, long order, LiveNode node, long number) {}
@@ -65,12 +63,12 @@ final class TimerQueue {
         return entries.isEmpty();
     }
 
-    /** Notes that the host has found something to do in the present turn of the event loop. */
+    /// Notes that the host has found something to do in the present turn of the event loop.
     void onStep() {
         steps++;
     }
 
-    /** The longest time by which a timer was handled after it was due. */
+    /// The longest time by which a timer was handled after it was due.
     Duration longestDelay() {
         return Duration.ofNanos(longestDelayNanos);
     }
@@ -90,7 +88,7 @@ final class TimerQueue {
         fireAfterReading(nanos.getAsLong(), TURNS_MAX);
     }
 
-    /** A scheduled task runs only in the next turn of the event loop, and each turn begins by reading the sockets. */
+    /// A scheduled task runs only in the next turn of the event loop, and each turn begins by reading the sockets.
     private void fireAfterReading(long wokenAt, int turnsLeft) {
         long stepsBefore = steps;
         Runnable afterReading = () -> {
@@ -103,10 +101,8 @@ final class TimerQueue {
         wake = loop.schedule(afterReading, 0, TimeUnit.NANOSECONDS);
     }
 
-    /**
-     * Fires only the timers that were due on waking, so that a timer that is always set again without delay blocks
-     * nothing.
-     */
+    /// Fires only the timers that were due on waking, so that a timer that is always set again without delay blocks
+    /// nothing.
     private void fire(long wokenAt) {
         longestDelayNanos = Math.max(longestDelayNanos, nanos.getAsLong() - wakeAt);
         while (!entries.isEmpty() && entries.first().dueNanos() <= wokenAt) {

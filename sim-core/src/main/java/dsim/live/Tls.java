@@ -16,10 +16,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
-/**
- * TLS for outgoing connections. The server's certificate is always checked against Java's trust store and the host
- * name.
- */
+/// TLS for outgoing connections. The server's certificate is always checked against Java's trust store and the host
+/// name.
 final class Tls {
 
     private Tls() {}
@@ -38,7 +36,7 @@ final class Tls {
         return handler;
     }
 
-    /** The problem that an exception stands for; empty if it does not come from TLS. */
+    /// The problem that an exception stands for; empty if it does not come from TLS.
     static Optional<Kind> problem(Throwable thrown) {
         if (has(thrown, CertificateExpiredException.class) || has(thrown, CertificateNotYetValidException.class)) {
             return Optional.of(Kind.OUTDATED_CERTIFICATE);

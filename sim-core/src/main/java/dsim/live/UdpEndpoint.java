@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The UDP socket of a node. */
+/// The UDP socket of a node.
 @SuppressWarnings("FutureReturnValueIgnored") // the handlers of a channel receive its errors
 final class UdpEndpoint extends SimpleChannelInboundHandler<DatagramPacket> {
 
@@ -29,7 +29,7 @@ final class UdpEndpoint extends SimpleChannelInboundHandler<DatagramPacket> {
     private static final int IPV6_BYTES_MAX = 65_527;
     private static final long LOOKUP_VALID_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The lookup of a host name, with the datagrams that wait for its result. */
+    /// The lookup of a host name, with the datagrams that wait for its result.
     private static final class Lookup {
         private @Nullable InetSocketAddress socket;
         private long untilNanos;
@@ -158,7 +158,7 @@ final class UdpEndpoint extends SimpleChannelInboundHandler<DatagramPacket> {
         return open.isWritable();
     }
 
-    /** Notifies the node in a step of its own, since it may be in another one now. */
+    /// Notifies the node in a step of its own, since it may be in another one now.
     private void sendFailed(Address to, DropReason reason) {
         sockets.schedule(() -> sockets.step(node(), at -> node().sendFailed(at, to, reason)), 0);
     }

@@ -50,14 +50,12 @@ import java.util.Date;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * The client's side of a WebSocket, between a socket and its {@link TcpConnection}. It turns the WebSocket into the
- * stream of frames that {@link WebSocket} describes.
- */
+/// The client's side of a WebSocket, between a socket and its [TcpConnection]. It turns the WebSocket into the stream
+/// of frames that [WebSocket] describes.
 @SuppressWarnings("FutureReturnValueIgnored") // the handlers of a channel receive its errors
 final class WebSocketTunnel extends ChannelDuplexHandler {
 
-    /** Frames that arrive together make one step of the node, up to about this size. */
+    /// Frames that arrive together make one step of the node, up to about this size.
     private static final int STEP_BYTES = 1 << 16;
 
     private final WebSocketClientHandshaker handshaker;
@@ -73,7 +71,7 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
         this.onFailure = onFailure;
     }
 
-    /** Begins the handshakes on a connected channel. */
+    /// Begins the handshakes on a connected channel.
     static void open(
             Channel channel, WebSocket.Client<?> transport, Runnable onOpen, Consumer<DisconnectCause> onFailure) {
         WebSocket socket = transport.webSocket();
@@ -150,10 +148,8 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
         return new DisconnectCause(kind, "HTTP " + status, retryAfter(response.headers()));
     }
 
-    /**
-     * {@code Retry-After} is a number of seconds or a date. A date counts from the server's own {@code Date}, since
-     * clocks may differ.
-     */
+    /// `Retry-After` is a number of seconds or a date. A date counts from the server's own `Date`, since clocks may
+    /// differ.
     private static Duration retryAfter(HttpHeaders headers) {
         Instant now = date(headers, HttpHeaderNames.DATE).orElseGet(Instant::now);
         Instant until = date(headers, HttpHeaderNames.RETRY_AFTER).orElse(now);
@@ -161,7 +157,7 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
         return Duration.ofSeconds(Math.max(0, headers.getInt(HttpHeaderNames.RETRY_AFTER, secondsToDate)));
     }
 
-    /** The date in a header; empty if the header is absent, or contains something else. */
+    /// The date in a header; empty if the header is absent, or contains something else.
     private static Optional<Instant> date(HttpHeaders headers, CharSequence name) {
         try {
             return Optional.ofNullable(headers.get(name))
@@ -245,7 +241,7 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
         context.close();
     }
 
-    /** Each write contains one frame. A {@link TcpConnection} ends its output with an empty write. */
+    /// Each write contains one frame. A [TcpConnection] ends its output with an empty write.
     @Override
     public void write(ChannelHandlerContext context, Object written, ChannelPromise promise)
             throws MalformedMessageException {

@@ -1,20 +1,18 @@
 package dsim.network;
 
-/**
- * The line on which a node receives. Messages reach it in another order than they are sent, but the arrival time of
- * each must be known when it is sent. So a message sent earlier has priority, and messages sent later use the remaining
- * time.
- *
- * <p>This is a queue with preemptive priority by the order of sending. Messages from one sender in order are served
- * first come, first served.
- *
- * <p>With fair queueing, a short message that overtakes large messages uses none of the receiver's download bandwidth.
- */
+/// The line on which a node receives. Messages reach it in another order than they are sent, but the arrival time of
+/// each must be known when it is sent. So a message sent earlier has priority, and messages sent later use the
+/// remaining time.
+///
+/// This is a queue with preemptive priority by the order of sending. Messages from one sender in order are served first
+/// come, first served.
+///
+/// With fair queueing, a short message that overtakes large messages uses none of the receiver's download bandwidth.
 final class Downlink {
 
     private final Bandwidth bandwidth;
 
-    /** The times at which the line is occupied: beginning and end of each interval, in ascending order. */
+    /// The times at which the line is occupied: beginning and end of each interval, in ascending order.
     private long[] intervals = new long[8];
 
     private int length;
@@ -23,12 +21,10 @@ final class Downlink {
         this.bandwidth = bandwidth;
     }
 
-    /**
-     * When a message has been received, or {@link Bandwidth#FULL}.
-     *
-     * @param at when its first bit reaches the line
-     * @param now the present time; no later message reaches the line before
-     */
+    /// When a message has been received, or [Bandwidth#FULL].
+    ///
+    /// @param at when its first bit reaches the line
+    /// @param now the present time; no later message reaches the line before
     long receivedAt(long at, long now, int bytes, boolean isBulk) {
         if (!bandwidth.isLimited()) {
             return at;
@@ -57,7 +53,7 @@ final class Downlink {
         return end;
     }
 
-    /** Replaces the intervals from {@code first} to before {@code next} by one. There is capacity for one more. */
+    /// Replaces the intervals from `first` to before `next` by one. There is capacity for one more.
     private void replace(int first, int next, long begin, long end) {
         System.arraycopy(intervals, next, intervals, first + 2, length - next);
         length += first + 2 - next;
@@ -65,7 +61,7 @@ final class Downlink {
         intervals[first + 1] = end;
     }
 
-    /** Removes the past intervals, and increases the capacity if fewer than half are. */
+    /// Removes the past intervals, and increases the capacity if fewer than half are.
     private void removePast(long now) {
         int past = 0;
         while (past < length && intervals[past + 1] <= now) {

@@ -2,40 +2,38 @@ package dsim.network;
 
 import com.google.common.collect.ImmutableList;
 
-/** Selects links, that is directed pairs of different nodes, for a rule or a fault. */
+/// Selects links, that is directed pairs of different nodes, for a rule or a fault.
 public sealed interface LinkSelector {
 
-    /** Whether the link from one node to another is selected. Never true for a node and itself. */
+    /// Whether the link from one node to another is selected. Never true for a node and itself.
     boolean contains(int from, int to);
 
-    /** The sets that determine the selection. Nodes in the same sets have the same selected links. */
+    /// The sets that determine the selection. Nodes in the same sets have the same selected links.
     ImmutableList<NodeSet> sets();
 
-    /** The links from one set to another. */
+    /// The links from one set to another.
     static LinkSelector oneWay(NodeSet from, NodeSet to) {
         return new OneWay(from, to);
     }
 
-    /** The links between two sets, in both directions. */
+    /// The links between two sets, in both directions.
     static LinkSelector between(NodeSet some, NodeSet others) {
         return new Between(some, others);
     }
 
-    /**
-     * The links between different blocks, for a partition. Nodes in no block reach all others.
-     *
-     * @param blocks at least two, disjoint
-     * @throws IllegalArgumentException if they are not
-     */
+    /// The links between different blocks, for a partition. Nodes in no block reach all others.
+    ///
+    /// @param blocks at least two, disjoint
+    /// @throws IllegalArgumentException if they are not
     static LinkSelector across(ImmutableList<NodeSet> blocks) {
         return new Across(blocks);
     }
 
-    /** A text that is unique for the selected links. The random numbers of a fault depend on it. */
+    /// A text that is unique for the selected links. The random numbers of a fault depend on it.
     @Override
     String toString();
 
-    /** The links from one set of nodes to another. */
+    /// The links from one set of nodes to another.
     record OneWay(NodeSet from, NodeSet to) implements LinkSelector {
 
         @Override
@@ -54,7 +52,7 @@ public sealed interface LinkSelector {
         }
     }
 
-    /** The links between two sets of nodes, in both directions. */
+    /// The links between two sets of nodes, in both directions.
     record Between(NodeSet some, NodeSet others) implements LinkSelector {
 
         @Override
@@ -74,7 +72,7 @@ public sealed interface LinkSelector {
         }
     }
 
-    /** The links between nodes of different blocks. */
+    /// The links between nodes of different blocks.
     record Across(ImmutableList<NodeSet> blocks) implements LinkSelector {
 
         public Across {

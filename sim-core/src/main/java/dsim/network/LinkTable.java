@@ -7,29 +7,25 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/**
- * The links of all pairs of nodes, with all rules applied. Nodes that are in the same sets of all rules form a class,
- * and the table has one link for each pair of classes.
- *
- * <p>If several rules match a link and set the same field, the last rule wins. There may be at most 4,096 classes.
- */
+/// The links of all pairs of nodes, with all rules applied. Nodes that are in the same sets of all rules form a class,
+/// and the table has one link for each pair of classes.
+///
+/// If several rules match a link and set the same field, the last rule wins. There may be at most 4,096 classes.
 final class LinkTable {
 
-    /** Limits the table to 64 MiB. */
+    /// Limits the table to 64 MiB.
     static final int CLASSES_MAX = 4096;
 
-    /** A change of some links. */
+    /// A change of some links.
     record Rule(LinkSelector where, UnaryOperator<Link> change) {}
 
     private final short[] classOf;
     private final int classes;
     private final Path[] paths;
 
-    /**
-     * Applies rules to a link, in order.
-     *
-     * @throws IllegalArgumentException if the rules divide the nodes into more than {@link #CLASSES_MAX} classes
-     */
+    /// Applies rules to a link, in order.
+    ///
+    /// @throws IllegalArgumentException if the rules divide the nodes into more than [#CLASSES_MAX] classes
     LinkTable(int nodes, Link link, List<Rule> rules) {
         classOf = new short[nodes];
         int[] sizes = new int[rules.isEmpty() ? 1 : CLASSES_MAX];
@@ -54,7 +50,7 @@ final class LinkTable {
                 .toArray(Path[]::new);
     }
 
-    /** The link from one node to another. */
+    /// The link from one node to another.
     Path of(int from, int to) {
         return classes == 1 ? paths[0] : paths[classOf[from] * classes + classOf[to]];
     }
@@ -63,7 +59,7 @@ final class LinkTable {
         return Arrays.stream(paths).anyMatch(path -> path.link.bandwidth().isLimited());
     }
 
-    /** Splits each class that is partly in a set. Returns the new number of classes. */
+    /// Splits each class that is partly in a set. Returns the new number of classes.
     private int divide(int[] sizes, int count, NodeSet set) {
         int[] inside = new int[count];
         set.forEach(node -> inside[classOf[node]]++);

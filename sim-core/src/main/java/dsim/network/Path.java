@@ -4,20 +4,20 @@ import dsim.network.Loss.Bursts;
 import dsim.random.Distributions;
 import org.jspecify.annotations.Nullable;
 
-/** A link in a form that is fast to evaluate, with probabilities as {@linkplain Distributions#limit limits}. */
+/// A link in a form that is fast to evaluate, with probabilities as [limits][Distributions#limit].
 final class Path {
 
     final Link link;
     final Latency latency;
     final boolean isFifo;
 
-    /** The limit of duplication. */
+    /// The limit of duplication.
     final long duplicate;
 
-    /** The limit of loss; with bursts, of the loss in a burst. */
+    /// The limit of loss; with bursts, of the loss in a burst.
     final long loss;
 
-    /** The model of bursts of loss; null if losses are independent. */
+    /// The model of bursts of loss; null if losses are independent.
     final @Nullable Bursts bursts;
 
     Path(Link link) {

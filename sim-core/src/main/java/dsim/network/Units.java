@@ -2,7 +2,7 @@ package dsim.network;
 
 import java.math.BigDecimal;
 
-/** Formats durations in the notation of scenarios, without rounding. */
+/// Formats durations in the notation of scenarios, without rounding.
 public final class Units {
 
     private static final long SECOND = 1_000_000_000L;
@@ -11,7 +11,7 @@ public final class Units {
 
     private Units() {}
 
-    /** Formats a duration, such as {@code 250ms}, {@code -1.5s} or {@code 2min}. */
+    /// Formats a duration, such as `250ms`, `-1.5s` or `2min`.
     public static String duration(long nanos) {
         long size = Math.abs(nanos);
         if (nanos == 0) {

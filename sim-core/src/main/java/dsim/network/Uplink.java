@@ -1,6 +1,6 @@
 package dsim.network;
 
-/** The line on which a node sends, in the order of sending. */
+/// The line on which a node sends, in the order of sending.
 final class Uplink {
 
     private final Bandwidth bandwidth;
@@ -10,7 +10,7 @@ final class Uplink {
         this.bandwidth = bandwidth;
     }
 
-    /** When a message sent now has passed the line, or {@link Bandwidth#FULL}. */
+    /// When a message sent now has passed the line, or [Bandwidth#FULL].
     long sentAt(long now, int bytes, boolean isBulk) {
         if (!bandwidth.isLimited()) {
             return now;

@@ -1,13 +1,11 @@
 package dsim.random;
 
-/**
- * Converts 64 random bits, a draw, to a random number of a distribution. If a method needs more bits (about once in a
- * hundred calls), it derives them from the draw. All results are identical on every machine.
- *
- * <p>Exponential and normal numbers are made by the ziggurat of 256 layers (G. Marsaglia, W. W. Tsang, <i>The Ziggurat
- * Method for Generating Random Variables</i>, J. Statistical Software 5(8), 2000). Unlike there, layer, sign and
- * position come from separate bits (J. A. Doornik, 2005), and the position has 53 bits.
- */
+/// Converts 64 random bits, a draw, to a random number of a distribution. If a method needs more bits (about once in a
+/// hundred calls), it derives them from the draw. All results are identical on every machine.
+///
+/// Exponential and normal numbers are made by the ziggurat of 256 layers (G. Marsaglia, W. W. Tsang, _The Ziggurat
+/// Method for Generating Random Variables_, J. Statistical Software 5(8), 2000). Unlike there, layer, sign and position
+/// come from separate bits (J. A. Doornik, 2005), and the position has 53 bits.
 public final class Distributions {
 
     private static final double UNIT = 0x1p-53;
@@ -21,17 +19,15 @@ public final class Distributions {
 
     private Distributions() {}
 
-    /** A double in [0, 1): the upper 53 bits of the draw. */
+    /// A double in [0, 1): the upper 53 bits of the draw.
     public static double unit(long draw) {
         return (draw >>> POSITION) * UNIT;
     }
 
-    /**
-     * Converts a probability to a limit for {@link #isBelow}.
-     *
-     * @param probability 0 (never) to 1 (always)
-     * @throws IllegalArgumentException if it is out of range
-     */
+    /// Converts a probability to a limit for [#isBelow].
+    ///
+    /// @param probability 0 (never) to 1 (always)
+    /// @throws IllegalArgumentException if it is out of range
     public static long limit(double probability) {
         if (!(probability >= 0 && probability <= 1)) {
             throw new IllegalArgumentException("a probability must be 0 to 1, not " + probability);
@@ -39,17 +35,15 @@ public final class Distributions {
         return (long) StrictMath.ceil(probability * 0x1p53);
     }
 
-    /** Whether {@link #unit} of the draw is less than a probability, given by its {@link #limit}. */
+    /// Whether [#unit] of the draw is less than a probability, given by its [#limit].
     public static boolean isBelow(long draw, long limit) {
         return draw >>> POSITION < limit;
     }
 
-    /**
-     * Returns true with a probability.
-     *
-     * @param probability 0 (never) to 1 (always)
-     * @throws IllegalArgumentException if the probability is out of range
-     */
+    /// Returns true with a probability.
+    ///
+    /// @param probability 0 (never) to 1 (always)
+    /// @throws IllegalArgumentException if the probability is out of range
     public static boolean chance(long draw, double probability) {
         if (!(probability >= 0 && probability <= 1)) {
             throw new IllegalArgumentException("a probability must be 0 to 1, not " + probability);
@@ -57,13 +51,11 @@ public final class Distributions {
         return unit(draw) < probability;
     }
 
-    /**
-     * A uniform number in [0, bound) without bias (D. Lemire, <i>Fast Random Integer Generation in an Interval</i>, ACM
-     * TOMACS 29(1), 2019).
-     *
-     * @param bound at least 1
-     * @throws IllegalArgumentException if the bound is less
-     */
+    /// A uniform number in [0, bound) without bias (D. Lemire, _Fast Random Integer Generation in an Interval_, ACM
+    /// TOMACS 29(1), 2019).
+    ///
+    /// @param bound at least 1
+    /// @throws IllegalArgumentException if the bound is less
     public static long below(long draw, long bound) {
         if (bound <= 0) {
             throw new IllegalArgumentException("a bound must be at least 1, not " + bound);
@@ -80,11 +72,9 @@ public final class Distributions {
         return Math.multiplyHigh(bits, bound) + ((bits >> 63) & bound);
     }
 
-    /**
-     * A uniform number from lo to hi, both inclusive.
-     *
-     * @throws IllegalArgumentException if lo is more than hi
-     */
+    /// A uniform number from lo to hi, both inclusive.
+    ///
+    /// @throws IllegalArgumentException if lo is more than hi
     public static long between(long draw, long lo, long hi) {
         if (lo > hi) {
             throw new IllegalArgumentException("a range must be ascending, not from " + lo + " to " + hi);
@@ -100,7 +90,7 @@ public final class Distributions {
         return lo + above;
     }
 
-    /** An exponentially distributed number with mean 1. */
+    /// An exponentially distributed number with mean 1.
     public static double exponential(long draw) {
         int layer = (int) draw & LAYER;
         long position = draw >>> POSITION;
@@ -128,7 +118,7 @@ public final class Distributions {
         }
     }
 
-    /** A normally distributed number with mean 0 and standard deviation 1. */
+    /// A normally distributed number with mean 0 and standard deviation 1.
     public static double gaussian(long draw) {
         int layer = (int) draw & LAYER;
         long position = draw >>> POSITION;
@@ -156,7 +146,7 @@ public final class Distributions {
         }
     }
 
-    /** The tail, by rejection from an exponential distribution (G. Marsaglia, <i>Technometrics</i> 6(1), 1964). */
+    /// The tail, by rejection from an exponential distribution (G. Marsaglia, _Technometrics_ 6(1), 1964).
     private static double gaussianTail(long draw) {
         for (int k = 1; ; k += 2) {
             double x = exponential(StreamKey.further(draw, k)) / NORMAL.tail;
@@ -167,27 +157,24 @@ public final class Distributions {
         }
     }
 
-    /**
-     * A decreasing density, divided into layers of equal area. The lowest layer is represented by a rectangle of that
-     * area; its part beyond {@link #tail} represents the tail.
-     */
+    /// A decreasing density, divided into layers of equal area. The lowest layer is represented by a rectangle of that
+    /// area; its part beyond [#tail] represents the tail.
     private static final class Ziggurat {
 
-        /** Where the tail begins. */
+        /// Where the tail begins.
         private final double tail;
 
-        /** The number of positions of a layer, of 2^53, that are entirely below the curve. */
+        /// The number of positions of a layer, of 2^53, that are entirely below the curve.
         private final long[] inside = new long[LAYERS];
 
-        /** The width of a layer, in units of one position. */
+        /// The width of a layer, in units of one position.
         private final double[] width = new double[LAYERS];
 
-        /** The density at the right end of a layer; the last entry is the top. */
+        /// The density at the right end of a layer; the last entry is the top.
         private final double[] density = new double[LAYERS + 1];
 
-        /**
-         * Layers from their right ends: ends[0] is the width of the lowest rectangle, ends[1] the tail, ends[256] is 0.
-         */
+        /// Layers from their right ends: ends\[0\] is the width of the lowest rectangle, ends\[1\] the tail,
+        /// ends\[256\] is 0.
         private Ziggurat(double[] ends, double[] density) {
             this.tail = ends[1];
             for (int layer = 0; layer < LAYERS; layer++) {
@@ -229,7 +216,7 @@ public final class Distributions {
             return new Ziggurat(ends, density);
         }
 
-        /** A height within a layer, from 0 (its lower edge) to 1. */
+        /// A height within a layer, from 0 (its lower edge) to 1.
         double height(int layer, double unit) {
             return density[layer] + unit * (density[layer + 1] - density[layer]);
         }

@@ -4,7 +4,7 @@ import dsim.actor.Address;
 import dsim.trace.MessageTypes;
 import java.time.Duration;
 
-/** Thrown when an actor throws an exception, which is the cause. The run ends. */
+/// Thrown when an actor throws an exception, which is the cause. The run ends.
 public final class ActorFailedException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -25,7 +25,7 @@ public final class ActorFailedException extends RuntimeException {
         return node;
     }
 
-    /** Returns the time of the failure, in virtual time since the run began. */
+    /// Returns the time of the failure, in virtual time since the run began.
     public Duration at() {
         return Duration.ofNanos(timeNanos);
     }

@@ -7,7 +7,7 @@ import dsim.network.Network;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent.Kind;
 
-/** Carries datagrams: asks the network when the copies of a message arrive, and delivers them at that time. */
+/// Carries datagrams: asks the network when the copies of a message arrive, and delivers them at that time.
 final class DatagramRouter implements Router {
 
     private final Scheduler scheduler;
@@ -19,11 +19,9 @@ final class DatagramRouter implements Router {
     private final boolean needsSizes;
     private final DeliveryTimes times = new DeliveryTimes();
 
-    /**
-     * A router.
-     *
-     * @param needsSizes whether anything depends on the sizes of messages; if not, they are not computed
-     */
+    /// A router.
+    ///
+    /// @param needsSizes whether anything depends on the sizes of messages; if not, they are not computed
     DatagramRouter(
             Scheduler scheduler,
             NodeTable nodes,
@@ -70,12 +68,10 @@ final class DatagramRouter implements Router {
         }
     }
 
-    /**
-     * Delivers a copy of a message. A paused node receives it when it resumes.
-     *
-     * @param source the index of the sender
-     * @param payload the message, or its encoding
-     */
+    /// Delivers a copy of a message. A paused node receives it when it resumes.
+    ///
+    /// @param source the index of the sender
+    /// @param payload the message, or its encoding
     @SuppressWarnings("ReferenceEquality") // MALFORMED is a sentinel
     void deliver(SimNode node, int source, long id, Object payload) {
         Address sender = nodes.address(source);
@@ -104,7 +100,7 @@ final class DatagramRouter implements Router {
                 Kind.DROP, scheduler.now(), from, to, MessageEncoder.messageOf(payload), id, size, reason.toString());
     }
 
-    /** Does nothing: datagrams have no connections. */
+    /// Does nothing: datagrams have no connections.
     @Override
     public void close(SimNode node, Address peer) {}
 

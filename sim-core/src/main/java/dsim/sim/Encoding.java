@@ -1,11 +1,11 @@
 package dsim.sim;
 
-/** Selects which messages a simulation encodes to bytes and decodes again. */
+/// Selects which messages a simulation encodes to bytes and decodes again.
 public enum Encoding {
 
-    /** Messages between nodes with different transports. */
+    /// Messages between nodes with different transports.
     WHERE_TRANSPORTS_DIFFER,
 
-    /** All messages. */
+    /// All messages.
     ALWAYS
 }

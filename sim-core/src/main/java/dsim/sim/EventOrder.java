@@ -4,18 +4,16 @@ import dsim.codec.Schema;
 import dsim.random.StreamKey;
 import dsim.sim.queue.EventQueue;
 
-/**
- * The order of events that are due at the same instant: by phase, then as {@link TieBreaking} says. It depends on what
- * the events are, never on the order in which they were scheduled, except for faults, actions and canonical ties.
- */
+/// The order of events that are due at the same instant: by phase, then as [TieBreaking] says. It depends on what the
+/// events are, never on the order in which they were scheduled, except for faults, actions and canonical ties.
 final class EventOrder implements EventQueue.Slots {
 
-    /** Bits of a tie key that hold the phase. */
+    /// Bits of a tie key that hold the phase.
     private static final int PHASE_BITS = 2;
 
     private static final int TIMER_PHASE = 2;
 
-    /** Separates the random numbers of timers from the random numbers of other events. */
+    /// Separates the random numbers of timers from the random numbers of other events.
     private static final int TIMER = 6;
 
     private final EventSlots events;

@@ -2,13 +2,11 @@ package dsim.sim;
 
 import java.util.Arrays;
 
-/**
- * The contents of pending events in parallel arrays, indexed by slot: 20 bytes an event. The slot freed last is reused
- * first, since it is still cached. The queue holds the times.
- */
+/// The contents of pending events in parallel arrays, indexed by slot: 20 bytes an event. The slot freed last is reused
+/// first, since it is still cached. The queue holds the times.
 final class EventSlots {
 
-    /** The kinds of scheduled events. */
+    /// The kinds of scheduled events.
     enum Kind {
         FAULT,
         FAULT_END,
@@ -16,16 +14,16 @@ final class EventSlots {
         ACTION,
         DELIVER,
         SEGMENT,
-        /** The answer of a storage. */
+        /// The answer of a storage.
         STORED,
-        /** The start of a node that has only sockets. Such nodes start in their order. */
+        /// The start of a node that has only sockets. Such nodes start in their order.
         LAUNCH,
-        /** A step of sockets or of a program. */
+        /// A step of sockets or of a program.
         TASK;
 
         private static final Kind[] ALL = values();
 
-        /** Orders events of one instant: faults and starts, then arrivals, then timers (phase 2). */
+        /// Orders events of one instant: faults and starts, then arrivals, then timers (phase 2).
         int phase() {
             return this == DELIVER || this == SEGMENT || this == ACTION || this == STORED || this == TASK ? 1 : 0;
         }
@@ -38,12 +36,12 @@ final class EventSlots {
     private static final int INITIAL_SIZE = 64;
     private static final Object NOTHING = new Object();
 
-    /** Two words per slot: the header, then the key. In a free slot, the first word is the next free slot. */
+    /// Two words per slot: the header, then the key. In a free slot, the first word is the next free slot.
     private long[] words = new long[2 * INITIAL_SIZE];
 
     private Object[] subjects = new Object[INITIAL_SIZE];
 
-    /** The order of scheduling, if it is recorded. */
+    /// The order of scheduling, if it is recorded.
     private long[] ranks = {};
 
     private final boolean isRanked;
@@ -51,23 +49,19 @@ final class EventSlots {
     private int used;
     private int free = -1;
 
-    /**
-     * No events.
-     *
-     * @param isRanked whether to record the order of scheduling, for {@link #rank}
-     */
+    /// No events.
+    ///
+    /// @param isRanked whether to record the order of scheduling, for [#rank]
     EventSlots(boolean isRanked) {
         this.isRanked = isRanked;
     }
 
-    /**
-     * Stores an event, and returns its slot.
-     *
-     * @param node the index of the node where it happens
-     * @param source the index of the sending node, else the same as {@code node}
-     * @param subject the message, segment, node or fault
-     * @param key of a delivery, the id of the message; else a number that breaks ties
-     */
+    /// Stores an event, and returns its slot.
+    ///
+    /// @param node the index of the node where it happens
+    /// @param source the index of the sending node, else the same as `node`
+    /// @param subject the message, segment, node or fault
+    /// @param key of a delivery, the id of the message; else a number that breaks ties
     int take(Kind kind, int node, int source, Object subject, long key) {
         int slot = free;
         if (slot >= 0) {
@@ -100,7 +94,7 @@ final class EventSlots {
         ranks[slot] = rank;
     }
 
-    /** Frees a slot, and returns the subject of its event. */
+    /// Frees a slot, and returns the subject of its event.
     Object release(int slot) {
         Object subject = subjects[slot];
         subjects[slot] = NOTHING;
@@ -109,7 +103,7 @@ final class EventSlots {
         return subject;
     }
 
-    /** Node, source and kind in one word. */
+    /// Node, source and kind in one word.
     long header(int slot) {
         return words[2 * slot];
     }
@@ -138,12 +132,12 @@ final class EventSlots {
         return subjects[slot];
     }
 
-    /** The position of an event in the order of scheduling. */
+    /// The position of an event in the order of scheduling.
     long rank(int slot) {
         return ranks[slot];
     }
 
-    /** Reads all of a slot. The result has no meaning. */
+    /// Reads all of a slot. The result has no meaning.
     long prefetch(int slot) {
         return words[2 * slot] + words[2 * slot + 1] + (subjects[slot] == NOTHING ? 1 : 0);
     }

@@ -9,13 +9,13 @@ import dsim.trace.TraceSink;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
-/** Watches the condition that a fault waits for. It has to receive each event after the condition has received it. */
+/// Watches the condition that a fault waits for. It has to receive each event after the condition has received it.
 final class FaultCondition implements TraceSink {
 
     private final Condition condition;
     private final LongConsumer onBegin;
 
-    /** Schedules the fault; present while the fault is due, but its condition is false. */
+    /// Schedules the fault; present while the fault is due, but its condition is false.
     private Optional<Runnable> waiting = Optional.empty();
 
     private Address trigger = TraceEvent.noNode();
@@ -53,18 +53,14 @@ final class FaultCondition implements TraceSink {
         return false;
     }
 
-    /**
-     * A condition that has examined enough starts its fault even if a check would doubt it, as with an ambiguous id.
-     */
+    /// A condition that has examined enough starts its fault even if a check would doubt it, as with an ambiguous id.
     private boolean holds() {
         return condition.holds() && !condition.judged().map(Judged::isVacuous).orElseGet(condition::isVacuous);
     }
 
-    /**
-     * Returns whether the fault, which is due, begins now.
-     *
-     * @param retry if it does not, this is called once, during the step that makes the condition true
-     */
+    /// Returns whether the fault, which is due, begins now.
+    ///
+    /// @param retry if it does not, this is called once, during the step that makes the condition true
     boolean admits(long nowNanos, Runnable retry) {
         isMet = isMet();
         if (isMet) {
@@ -75,12 +71,12 @@ final class FaultCondition implements TraceSink {
         return isMet;
     }
 
-    /** Whether the fault begins as soon as it is due. Nodes that start at that very instant run before it does. */
+    /// Whether the fault begins as soon as it is due. Nodes that start at that very instant run before it does.
     boolean isMet() {
         return isMet || holds();
     }
 
-    /** The node whose event has made the condition true, or {@link TraceEvent#noNode()}. */
+    /// The node whose event has made the condition true, or [TraceEvent#noNode()].
     Address trigger() {
         return trigger;
     }

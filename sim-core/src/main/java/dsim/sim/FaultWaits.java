@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * Wakes the faults that wait for a sent message or for the holder of a role. It has to receive each event after the
- * roles.
- */
+/// Wakes the faults that wait for a sent message or for the holder of a role. It has to receive each event after the
+/// roles.
 final class FaultWaits implements TraceSink {
 
     private record Wait(int fault, Predicate<TraceEvent> isOver, Runnable retry) {}
@@ -30,10 +28,7 @@ final class FaultWaits implements TraceSink {
         }
     }
 
-    /**
-     * Calls {@code retry} once, during the step whose event ends the wait of the fault at this position in the
-     * schedule.
-     */
+    /// Calls `retry` once, during the step whose event ends the wait of the fault at this position in the schedule.
     void add(int fault, Predicate<TraceEvent> isOver, Runnable retry) {
         waits.add(new Wait(fault, isOver, retry));
     }

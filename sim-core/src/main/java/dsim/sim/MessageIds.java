@@ -3,17 +3,15 @@ package dsim.sim;
 import dsim.actor.Address;
 import dsim.random.Mix;
 
-/**
- * Assigns 64-bit ids to messages. An id depends on sender, receiver, time, the handler invocation at that time, and how
- * many messages this invocation has sent to the receiver before. So adding or removing other messages does not change
- * it.
- */
+/// Assigns 64-bit ids to messages. An id depends on sender, receiver, time, the handler invocation at that time, and
+/// how many messages this invocation has sent to the receiver before. So adding or removing other messages does not
+/// change it.
 final class MessageIds {
 
-    /** Up to this many sends of an invocation, repeated receivers are found by searching the list. */
+    /// Up to this many sends of an invocation, repeated receivers are found by searching the list.
     private static final int FEW = 32;
 
-    /** Odd numbers without structure: the fractions of the square roots of 3, 5 and 7. */
+    /// Odd numbers without structure: the fractions of the square roots of 3, 5 and 7.
     private static final long INSTANT = 0xBB67AE8584CAA73BL;
 
     private static final long INVOCATION = 0x3C6EF372FE94F82BL;
@@ -21,20 +19,17 @@ final class MessageIds {
 
     private final int nodes;
 
-    /** Identifies the current handler invocation. */
+    /// Identifies the current handler invocation.
     private long invocation;
 
     private int sends;
     private int first;
     private final int[] recent = new int[FEW];
 
-    /** A Bloom filter of {@link #recent}: the bit of each receiver's index modulo 64. */
+    /// A Bloom filter of [#recent]: the bit of each receiver's index modulo 64.
     private long seen;
 
-    /**
-     * For each receiver, in invocations with many sends: the invocation for which {@link #counts} is valid, and the
-     * count.
-     */
+    /// For each receiver, in invocations with many sends: the invocation for which [#counts] is valid, and the count.
     private int[] countedIn = new int[0];
 
     private int[] counts = new int[0];
@@ -44,7 +39,7 @@ final class MessageIds {
         this.nodes = nodes;
     }
 
-    /** Begins a handler invocation: the following messages are sent by it. */
+    /// Begins a handler invocation: the following messages are sent by it.
     void beginInvocation(SimNode node, long now) {
         invocation = invocation(node, now);
         sends = 0;
@@ -54,17 +49,15 @@ final class MessageIds {
         return now * INSTANT + node.nextInvocation(now) * INVOCATION;
     }
 
-    /**
-     * The id of the next message of the current invocation.
-     *
-     * @param receiver the index of the receiver, or -1 if there is no such node
-     */
+    /// The id of the next message of the current invocation.
+    ///
+    /// @param receiver the index of the receiver, or -1 if there is no such node
     long next(SimNode from, Address to, int receiver) {
         long repeats = receiver < 0 ? 0 : repeats(receiver);
         return Mix.finish(from.messageKey + to.key() + invocation + repeats * REPEAT);
     }
 
-    /** The id of a message that a host sends outside handlers of its actor. */
+    /// The id of a message that a host sends outside handlers of its actor.
     static long ofHost(SimNode from, Address to, long now) {
         return Mix.finish(from.messageKey + to.key() + invocation(from, now));
     }

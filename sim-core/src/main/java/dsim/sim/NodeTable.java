@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a run, by index and by address. */
+/// The nodes of a run, by index and by address.
 final class NodeTable {
 
     private final Address[] addresses;
     private final SimNode[] nodes;
     private @Nullable AddressIndex byAddress;
 
-    /** A table for nodes with these addresses; {@link #set} fills it. */
+    /// A table for nodes with these addresses; [#set] fills it.
     NodeTable(List<Address> addresses) {
         this.addresses = new Address[addresses.size()];
         this.nodes = new SimNode[addresses.size()];
@@ -38,7 +38,7 @@ final class NodeTable {
         return addresses[index];
     }
 
-    /** The index of the node with an address, or -1. Fastest for addresses that carry their index. */
+    /// The index of the node with an address, or -1. Fastest for addresses that carry their index.
     int indexOf(Address address) {
         int index = address.index();
         if (index >= 0 && index < addresses.length && addresses[index].equals(address)) {
@@ -50,11 +50,9 @@ final class NodeTable {
         return byAddress.indexOf(address);
     }
 
-    /**
-     * The node with an address.
-     *
-     * @throws IllegalArgumentException if there is none
-     */
+    /// The node with an address.
+    ///
+    /// @throws IllegalArgumentException if there is none
     SimNode get(Address address) {
         int index = indexOf(address);
         if (index < 0) {
@@ -63,12 +61,12 @@ final class NodeTable {
         return nodes[index];
     }
 
-    /** Whether a node has this host name, with any port. */
+    /// Whether a node has this host name, with any port.
     boolean hasHost(String host) {
         return Arrays.stream(addresses).anyMatch(address -> address.host().equals(host));
     }
 
-    /** A hash table from addresses to node indexes, with open addressing. */
+    /// A hash table from addresses to node indexes, with open addressing.
     private static final class AddressIndex {
 
         private static final int EMPTY = -1;
@@ -76,11 +74,9 @@ final class NodeTable {
         private final Address[] addresses;
         private final int[] table;
 
-        /**
-         * Indexes the addresses by their position.
-         *
-         * @throws IllegalArgumentException if two are equal
-         */
+        /// Indexes the addresses by their position.
+        ///
+        /// @throws IllegalArgumentException if two are equal
         AddressIndex(Address[] addresses) {
             this.addresses = addresses;
             this.table = new int[Integer.highestOneBit(Math.max(4, addresses.length)) << 2];
@@ -102,7 +98,7 @@ final class NodeTable {
             return slot;
         }
 
-        /** The index of an address, or -1. */
+        /// The index of an address, or -1.
         int indexOf(Address address) {
             return table[slot(address)];
         }

@@ -3,10 +3,8 @@ package dsim.sim;
 import dsim.sim.queue.EventQueue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A timer of a node, with at most one valid event in the queue. Setting the timer to a later time changes only
- * {@link #due}: the event stays where it is, and is moved when the queue reaches it.
- */
+/// A timer of a node, with at most one valid event in the queue. Setting the timer to a later time changes only [#due]:
+/// the event stays where it is, and is moved when the queue reaches it.
 final class ScheduledTimer {
 
     static final long NEVER = EventQueue.NEVER;
@@ -14,20 +12,20 @@ final class ScheduledTimer {
 
     final SimNode node;
 
-    /** The value that the actor passed to {@code setTimer}. */
+    /// The value that the actor passed to `setTimer`.
     final Object value;
 
-    /** The next timer in the node's list. */
+    /// The next timer in the node's list.
     @Nullable
     ScheduledTimer next;
 
-    /** The slot of the valid event. Events of this timer in other slots are obsolete. */
+    /// The slot of the valid event. Events of this timer in other slots are obsolete.
     int slot = NO_SLOT;
 
-    /** The time at which the event is in the queue, never after {@link #due}; {@link #NEVER} if there is no event. */
+    /// The time at which the event is in the queue, never after [#due]; [#NEVER] if there is no event.
     long queuedAt = NEVER;
 
-    /** When the timer fires; {@link #NEVER} if it was cancelled. */
+    /// When the timer fires; [#NEVER] if it was cancelled.
     long due = NEVER;
 
     ScheduledTimer(SimNode node, Object value, @Nullable ScheduledTimer next) {
@@ -41,7 +39,7 @@ final class ScheduledTimer {
         return value == other || value.equals(other);
     }
 
-    /** Makes the event in the queue obsolete. */
+    /// Makes the event in the queue obsolete.
     void invalidate() {
         slot = NO_SLOT;
     }

@@ -6,10 +6,8 @@ import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent.Kind;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Passes the requests of nodes to their storages. An answer arrives 1 us after its request, and after all earlier
- * answers. A crash drops the answers on their way.
- */
+/// Passes the requests of nodes to their storages. An answer arrives 1 us after its request, and after all earlier
+/// answers. A crash drops the answers on their way.
 final class StorageRouter {
 
     private static final long ANSWER_NANOS = 1_000;
@@ -23,13 +21,13 @@ final class StorageRouter {
         }
     }
 
-    /** The subject of an event: an answer on its way. */
+    /// The subject of an event: an answer on its way.
     private record Answer(int incarnation, Object message) {}
 
     private final Scheduler scheduler;
     private final TraceDispatcher trace;
 
-    /** The storages, by the index of their node. Empty if no node has one. */
+    /// The storages, by the index of their node. Empty if no node has one.
     private @Nullable NodeStorage[] storages = {};
 
     StorageRouter(Scheduler scheduler, TraceDispatcher trace) {
@@ -59,7 +57,7 @@ final class StorageRouter {
         });
     }
 
-    /** Delivers an answer. A paused node receives it when it resumes. */
+    /// Delivers an answer. A paused node receives it when it resumes.
     void deliver(SimNode node, Object subject) {
         Answer answer = (Answer) subject;
         if (node.incarnation != answer.incarnation || node.state == SimNode.State.DOWN) {

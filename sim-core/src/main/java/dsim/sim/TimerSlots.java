@@ -4,13 +4,11 @@ import dsim.sim.queue.EventQueue;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The timers that have an event in the queue, by slot: 4 bytes an event, since the timer knows the rest. Their slots
- * are above the slots of {@link EventSlots}.
- */
+/// The timers that have an event in the queue, by slot: 4 bytes an event, since the timer knows the rest. Their slots
+/// are above the slots of [EventSlots].
 final class TimerSlots {
 
-    /** The lowest slot of a timer, and the number of slots for either kind of event. */
+    /// The lowest slot of a timer, and the number of slots for either kind of event.
     static final int FIRST = EventQueue.SLOT_MAX / 2 + 1;
 
     private static final int INITIAL_SIZE = 64;
@@ -18,7 +16,7 @@ final class TimerSlots {
     private @Nullable ScheduledTimer[] timers = new ScheduledTimer[INITIAL_SIZE];
     private int used;
 
-    /** A stack: the slot freed last is reused first. */
+    /// A stack: the slot freed last is reused first.
     private int[] free = new int[INITIAL_SIZE];
 
     private int freeCount;
@@ -27,7 +25,7 @@ final class TimerSlots {
         return slot >= FIRST;
     }
 
-    /** Returns a slot for an event of a timer. */
+    /// Returns a slot for an event of a timer.
     int take(ScheduledTimer timer) {
         int index = freeCount > 0 ? free[--freeCount] : used++;
         if (index == timers.length) {
@@ -53,9 +51,7 @@ final class TimerSlots {
         return timer;
     }
 
-    /**
-     * When the event of a slot is due by now; {@link ScheduledTimer#NEVER}, and the slot is free, if it is obsolete.
-     */
+    /// When the event of a slot is due by now; [ScheduledTimer#NEVER], and the slot is free, if it is obsolete.
     long due(int slot) {
         ScheduledTimer timer = get(slot);
         if (releaseIfCancelled(slot)) {
@@ -66,7 +62,7 @@ final class TimerSlots {
         return timer.due;
     }
 
-    /** Frees a slot if its timer was cancelled or has another event by now. Returns whether the slot is free. */
+    /// Frees a slot if its timer was cancelled or has another event by now. Returns whether the slot is free.
     boolean releaseIfCancelled(int slot) {
         ScheduledTimer timer = get(slot);
         if (timer.slot != slot) {
@@ -79,7 +75,7 @@ final class TimerSlots {
         return false;
     }
 
-    /** Removes a timer that is not set any more from here and from its node. */
+    /// Removes a timer that is not set any more from here and from its node.
     void remove(ScheduledTimer timer) {
         release(timer.slot);
         timer.node.remove(timer);

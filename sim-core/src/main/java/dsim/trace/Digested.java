@@ -2,10 +2,10 @@ package dsim.trace;
 
 import dsim.actor.ByteString;
 
-/** The form in which the subject of an event goes into the digest. */
+/// The form in which the subject of an event goes into the digest.
 final class Digested {
 
-    /** The name and the components of this record are format: its fingerprints are in stored digests. */
+    /// The name and the components of this record are format: its fingerprints are in stored digests.
     record Payload(String type, String text, ByteString bytes, boolean isDatagram) {}
 
     private Digested() {}

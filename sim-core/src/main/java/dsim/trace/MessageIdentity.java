@@ -6,18 +6,16 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Identifies a message of a run for people, faults and reports: {@code p1->p3 Election#2} is the second message of type
- * {@code Election} that p1 sends to p3.
- *
- * @param type see {@link MessageTypes}
- * @param number from 1, in the order of sending, over all connections
- */
+/// Identifies a message of a run for people, faults and reports: `p1->p3 Election#2` is the second message of type
+/// `Election` that p1 sends to p3.
+///
+/// @param type see [MessageTypes]
+/// @param number from 1, in the order of sending, over all connections
 public record MessageIdentity(Address from, Address to, String type, long number) {
 
     private static final Pattern TEXT = Pattern.compile("(\\S+?)->(\\S+) (\\w+)#([1-9][0-9]{0,17})");
 
-    /** Counts the messages of a run. */
+    /// Counts the messages of a run.
     public static final class Counter {
 
         private static final int FIRST_EPHEMERAL_PORT = 49152;
@@ -26,31 +24,25 @@ public record MessageIdentity(Address from, Address to, String type, long number
 
         private final Map<Kind, Long> sent = new HashMap<>();
 
-        /**
-         * The identity of the next message that is sent. Has to be called once for each {@link TraceEvent.Kind#SEND}.
-         */
+        /// The identity of the next message that is sent. Has to be called once for each [TraceEvent.Kind#SEND].
         public MessageIdentity next(Address from, Address to, Object message) {
             String type = MessageTypes.nameOf(message);
             Address node = receivingNode(from, to);
             return new MessageIdentity(from, node, type, sent.merge(new Kind(from, node, type), 1L, Long::sum));
         }
 
-        /**
-         * An answer to an ephemeral port is a message to the client's node. As in {@link #parse}, all nodes have the
-         * same port.
-         */
+        /// An answer to an ephemeral port is a message to the client's node. As in [#parse], all nodes have the same
+        /// port.
         private static Address receivingNode(Address from, Address to) {
             boolean isEphemeral = to.port() >= FIRST_EPHEMERAL_PORT && from.port() < FIRST_EPHEMERAL_PORT;
             return isEphemeral ? Address.of(to.host(), from.port()) : to;
         }
     }
 
-    /**
-     * Reads an identity.
-     *
-     * @param port of the nodes, which the text does not contain
-     * @throws IllegalArgumentException if the text is not the identity of a message
-     */
+    /// Reads an identity.
+    ///
+    /// @param port of the nodes, which the text does not contain
+    /// @throws IllegalArgumentException if the text is not the identity of a message
     public static MessageIdentity parse(String text, int port) {
         Matcher matcher = TEXT.matcher(text);
         if (!matcher.matches()) {

@@ -6,17 +6,17 @@ import dsim.actor.NamedMessage;
 import dsim.actor.Wrapper;
 import java.util.stream.Stream;
 
-/** The types of messages in reports, counts and faults. Of a {@link Wrapper}, it is the type of its content. */
+/// The types of messages in reports, counts and faults. Of a [Wrapper], it is the type of its content.
 public final class MessageTypes {
 
     private MessageTypes() {}
 
-    /** The class that names the type of a message. */
+    /// The class that names the type of a message.
     public static Class<?> of(Object message) {
         return contentOf(message).getClass();
     }
 
-    /** The content of a wrapper; any other message itself. */
+    /// The content of a wrapper; any other message itself.
     public static Object contentOf(Object message) {
         return message instanceof Wrapper wrapper ? wrapper.content() : message;
     }
@@ -27,18 +27,16 @@ public final class MessageTypes {
                 : of(message).getSimpleName();
     }
 
-    /** Whether messages can have other types than their {@link #names}. */
+    /// Whether messages can have other types than their [#names].
     public static boolean areOpen(Class<?> messages) {
         return records(messages)
                 .anyMatch(type ->
                         NamedMessage.class.isAssignableFrom(type) || type == Object.class || type.isInterface());
     }
 
-    /**
-     * The names of all types of messages.
-     *
-     * @param messages a record, or a sealed interface of records
-     */
+    /// The names of all types of messages.
+    ///
+    /// @param messages a record, or a sealed interface of records
     public static ImmutableSortedSet<String> names(Class<?> messages) {
         return records(messages)
                 .map(Class::getSimpleName)

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Identifies the messages of a simulated run. Stores only those that are on their way. */
+/// Identifies the messages of a simulated run. Stores only those that are on their way.
 public final class MessagesInFlight {
 
     private record Sent(MessageIdentity message, int copies) {}
@@ -13,10 +13,8 @@ public final class MessagesInFlight {
     private final MessageIdentity.Counter counter = new MessageIdentity.Counter();
     private final Map<Long, Sent> sent = new HashMap<>();
 
-    /**
-     * The message that an event is about; empty if it is about none, or about one from outside. Has to be called once
-     * for each event.
-     */
+    /// The message that an event is about; empty if it is about none, or about one from outside. Has to be called once
+    /// for each event.
     public Optional<MessageIdentity> next(TraceEvent event) {
         return Optional.ofNullable(
                 switch (event.kind()) {

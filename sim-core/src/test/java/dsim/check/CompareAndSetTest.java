@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Histories with compare-and-set and failed operations, compared with a search through all orders. */
+/// Histories with compare-and-set and failed operations, compared with a search through all orders.
 class CompareAndSetTest {
 
     private static final Optional<String> TRUE = Optional.of("True");
@@ -74,7 +74,7 @@ class CompareAndSetTest {
         return event instanceof Operation.Done || event instanceof Operation.Failed;
     }
 
-    /** Tries each operation that begins before the first end as the first one to take effect. */
+    /// Tries each operation that begins before the first end as the first one to take effect.
     static boolean isExplained(List<Operation> history, Optional<String> stored) {
         return history.isEmpty()
                 || history.stream()

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A check passes only with evidence. The condition is that all running nodes have the same vote. */
+/// A check passes only with evidence. The condition is that all running nodes have the same vote.
 class JudgedTest {
 
     private static final long SECOND = 1_000_000_000;
@@ -46,7 +46,7 @@ class JudgedTest {
         return uncounted().covering(NODES, _ -> true).judging("node", () -> votes.size() < 2 ? 0 : votes.size());
     }
 
-    /** Each step takes a second: {@code a+} starts a node, {@code a-} crashes it, and {@code ax} is its vote. */
+    /// Each step takes a second: `a+` starts a node, `a-` crashes it, and `ax` is its vote.
     private static Verdict play(Expectation check, String steps) {
         long nanos = 0;
         for (String step : Splitter.on(' ').split(steps)) {

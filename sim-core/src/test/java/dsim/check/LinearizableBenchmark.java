@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The time for a verdict on a history with distinct values, 100 clients and 5 % timeouts, in a heap of 512 MB. */
+/// The time for a verdict on a history with distinct values, 100 clients and 5 % timeouts, in a heap of 512 MB.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Histories in which many requests wait together or time out. */
+/// Histories in which many requests wait together or time out.
 class OutageHistoriesTest {
 
     @ParameterizedTest

@@ -67,7 +67,7 @@ class PropertyTest {
         assertFalse(once.holds());
     }
 
-    /** The oracle compares the common messages of each pair of nodes. */
+    /// The oracle compares the common messages of each pair of nodes.
     @Test
     void sameOrderAgreesWithItsDefinition() {
         for (int seed = 0; seed < 2000; seed++) {

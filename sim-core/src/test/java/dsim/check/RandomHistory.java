@@ -10,12 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/**
- * Makes histories of clients that use a real variable, so they are linearizable by construction.
- *
- * @param values how many different values are written; 0 if all are distinct
- * @param timeouts the share of operations that get no answer; half of them take effect
- */
+/// Makes histories of clients that use a real variable, so they are linearizable by construction.
+///
+/// @param values how many different values are written; 0 if all are distinct
+/// @param timeouts the share of operations that get no answer; half of them take effect
 record RandomHistory(int clients, int values, double timeouts, boolean hasCas) {
 
     private static final Address CLIENT = Address.of("c", 1);
@@ -50,7 +48,7 @@ record RandomHistory(int clients, int values, double timeouts, boolean hasCas) {
         return history;
     }
 
-    /** The answer to a compare-and-set, whose letter case does not matter. */
+    /// The answer to a compare-and-set, whose letter case does not matter.
     static String answer(boolean swaps) {
         return swaps ? "True" : "FALSE";
     }
@@ -64,7 +62,7 @@ record RandomHistory(int clients, int values, double timeouts, boolean hasCas) {
         };
     }
 
-    /** Appends two writes, and a read of the older value. */
+    /// Appends two writes, and a read of the older value.
     static List<Operation> withStaleRead(List<Operation> history) {
         return ImmutableList.<Operation>builder()
                 .addAll(history)
@@ -74,7 +72,7 @@ record RandomHistory(int clients, int values, double timeouts, boolean hasCas) {
                 .build();
     }
 
-    /** The time of each event is its position, from 1. */
+    /// The time of each event is its position, from 1.
     static Verdict verdict(List<Operation> history) {
         Linearizable check = new Linearizable("linearizable", Linearizable.Model.MAP);
         TraceEvent event = new TraceEvent();

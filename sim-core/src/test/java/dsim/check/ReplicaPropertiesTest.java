@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares three properties with their definitions, on short random histories of three nodes. */
+/// Compares three properties with their definitions, on short random histories of three nodes.
 class ReplicaPropertiesTest {
 
     private static final ImmutableList<Address> NODES =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The timers of a host whose thread has more to do than it can. */
+/// The timers of a host whose thread has more to do than it can.
 class BusyHostIT {
 
     private record Word(String text) {
@@ -27,7 +27,8 @@ class BusyHostIT {
         static final Word TIMEOUT = new Word("timeout");
     }
 
-    /** Asks a peer at its start, with a timer that is due before the peer has read the questions. It answers any question. */
+    /// Asks a peer at its start, with a timer that is due before the peer has read the questions. It answers any
+    /// question.
     private record Asker(Context<Word, Word> context, Address peer, int questions, Word reply)
             implements Actor<Word, Word> {
 
@@ -48,7 +49,7 @@ class BusyHostIT {
         public void onTimer(Word timer) {}
     }
 
-    /** The messages that two nodes have received when the first timer fires. */
+    /// The messages that two nodes have received when the first timer fires.
     private static List<Object> receivedBeforeTimeout(int questions, Word reply) throws EndpointException {
         List<Object> received = new ArrayList<>();
         List<LiveHost> running = new ArrayList<>();

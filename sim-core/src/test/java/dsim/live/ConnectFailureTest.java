@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The exceptions are the ones that the JDK throws for the errors of {@code connect(2)}. */
+/// The exceptions are the ones that the JDK throws for the errors of `connect(2)`.
 class ConnectFailureTest {
 
     static Stream<Arguments> errors() {

@@ -4,7 +4,7 @@ import dsim.codec.Deadlines;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Limits that only a test which fails reaches, also on a busy machine. */
+/// Limits that only a test which fails reaches, also on a busy machine.
 final class Patience {
 
     static final Duration LIMIT = Duration.ofMinutes(5);

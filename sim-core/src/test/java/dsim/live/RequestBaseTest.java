@@ -19,7 +19,7 @@ class RequestBaseTest {
 
     record Ping() {}
 
-    /** A user's program may keep this number in an int, or take 0 for the first start. */
+    /// A user's program may keep this number in an int, or take 0 for the first start.
     @Test
     void beginsAtZeroInEveryProcess() {
         List<Long> bases = new ArrayList<>();

@@ -19,7 +19,7 @@ class ReorderTest {
     private final int fault = network.begin(
             new LinkFault.Reorder(LinkSelector.oneWay(NodeSet.of(0), NodeSet.of(1)), 1, Duration.ofMillis(10)));
 
-    /** Of two uniform delays of up to d, the first exceeds the second by more than g with probability (1 - g/d)² / 2. */
+    /// Of two uniform delays of up to d, the first exceeds the second by more than g with probability (1 - g/d)² / 2.
     @Test
     void letsDatagramsOvertakeOnAFifoLink() {
         int overtaking = 0;

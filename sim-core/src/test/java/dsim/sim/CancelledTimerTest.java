@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whether a run is quiescent does not depend on the delay of a cancelled timer. */
+/// Whether a run is quiescent does not depend on the delay of a cancelled timer.
 class CancelledTimerTest {
 
     private static final Wait CANCELLED = new Wait.For("cancelled");
@@ -51,7 +51,7 @@ class CancelledTimerTest {
         context.cancelTimer(CANCELLED);
     }
 
-    /** The oracle is the same run without stops. That run is idle from its last event on. */
+    /// The oracle is the same run without stops. That run is idle from its last event on.
     @SeededTest(seeds = 40)
     void leavesTheRunAsItIsWhereverItStops(Seed seed) {
         World whole = restless(seed);
@@ -69,7 +69,7 @@ class CancelledTimerTest {
         assertEquals(whole.story(), stopped.story());
     }
 
-    /** Nodes that set, move and cancel timers at random for a while. */
+    /// Nodes that set, move and cancel timers at random for a while.
     private static World restless(Seed seed) {
         World world = new World();
         for (int node = 0; node < 20; node++) {

@@ -39,7 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** TCP between actors. Unless a test says otherwise, a round trip takes 100 ms, and the handshake is over after the first. */
+/// TCP between actors. Unless a test says otherwise, a round trip takes 100 ms, and the handshake is over after the
+/// first.
 final class FlowTest {
 
     private static final int SEGMENT = 1448;
@@ -49,10 +50,10 @@ final class FlowTest {
     private static final Bandwidth MEGABIT = Bandwidth.of(1_000_000);
     private static final Fault CUT = new Fault.Cut(Target.of(at("a")), Target.of(at("b")), true);
 
-    /** The time that a megabyte and its headers need at 1 Mbit/s. */
+    /// The time that a megabyte and its headers need at 1 Mbit/s.
     private static final double MEGABYTE_SECONDS = 8.0 * (SEGMENT + 40) / SEGMENT;
 
-    /** A number is a message of so many bytes. */
+    /// A number is a message of so many bytes.
     private static final Transport<Say> SIZES = new Transport<>() {
         @Override
         public Codec<Say> codec(Address self) {
@@ -65,7 +66,7 @@ final class FlowTest {
         }
     };
 
-    /** Transfers between the nodes a, b and c. */
+    /// Transfers between the nodes a, b and c.
     private static final class Transfers {
 
         private record Sending(String from, String to, long millis, List<Integer> sizes) {}
@@ -105,7 +106,7 @@ final class FlowTest {
             return this;
         }
 
-        /** Returns when the messages were delivered, in seconds. */
+        /// Returns when the messages were delivered, in seconds.
         List<Double> run(long seed) {
             World world = new World().transport(SIZES);
             for (String node : List.of("a", "b", "c")) {
@@ -154,7 +155,7 @@ final class FlowTest {
         return new MessageIdentity(at("a"), at("b"), "Number", number);
     }
 
-    /** Linux with Reno between two network namespaces, from connect to the last byte; with loss, medians. */
+    /// Linux with Reno between two network namespaces, from connect to the last byte; with loss, medians.
     @ParameterizedTest
     @CsvSource(textBlock = """
           2,   1,   0,  1000000, 8.294
@@ -227,7 +228,7 @@ final class FlowTest {
         }
     }
 
-    /** On a link that could lose something, there is a flow from the first message on. */
+    /// On a link that could lose something, there is a flow from the first message on.
     @SeededTest(seeds = 50)
     void behavesTheSameIfItIsCreatedLate(Seed seed) {
         Rng random = new Rng(StreamKey.of(seed, "test"));
@@ -243,7 +244,7 @@ final class FlowTest {
         assertEquals(early.run(1), late.run(1));
     }
 
-    /** Of 12 messages, the last two wait for the window. */
+    /// Of 12 messages, the last two wait for the window.
     @ParameterizedTest
     @CsvSource({"1, 1, 0.45", "3, 1, 0.25", "3, 3, 0.55", "12, 12, 0.65"})
     void repeatsAfterARoundTripOnlyIfALaterSegmentArrives(int messages, int lost, double seconds) {
@@ -316,7 +317,7 @@ final class FlowTest {
         assertEquals(0.15 + MEGABYTE_SECONDS, transfers.last(1), 0.05);
     }
 
-    /** The first flow is alone for 4 s. Then each gets half of the line, until the second is alone. */
+    /// The first flow is alone for 4 s. Then each gets half of the line, until the second is alone.
     @ParameterizedTest
     @CsvSource({"true, false", "true, true", "false, false", "false, true"})
     void sharesALineWithAnotherFlow(boolean isUplink, boolean isFair) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random scripts obey the {@link ScriptLaws} on slow, lossy and cut networks, with and without simulated sockets. */
+/// Random scripts obey the [ScriptLaws] on slow, lossy and cut networks, with and without simulated sockets.
 class ScriptedActorsTest {
 
     @ParameterizedTest

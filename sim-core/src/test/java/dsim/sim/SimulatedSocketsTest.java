@@ -3,7 +3,7 @@ package dsim.sim;
 import dsim.testkit.HostContract;
 import dsim.testkit.SimulatedStage;
 
-/** The simulated sockets, on which actors meet programs, fulfil the host contract. */
+/// The simulated sockets, on which actors meet programs, fulfil the host contract.
 class SimulatedSocketsTest extends HostContract {
 
     @Override

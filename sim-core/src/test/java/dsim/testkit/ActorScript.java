@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** A random sequence of calls and faults for three actors, which runs on any {@link Stage}. {@link ScriptLaws} judges the run. */
+/// A random sequence of calls and faults for three actors, which runs on any [Stage]. [ScriptLaws] judges the run.
 public record ActorScript(Transport<Word> transport, ImmutableList<Line> lines) {
 
     public static final ImmutableList<String> NODES = ImmutableList.of("a", "b", "c");
@@ -33,45 +33,43 @@ public record ActorScript(Transport<Word> transport, ImmutableList<Line> lines) 
     private static final ImmutableList<Transport<Word>> TRANSPORTS = ImmutableList.of(
             new StampedWire(), RecordTransport.stream(Word.class), RecordTransport.datagram(Word.class));
 
-    /** What an actor does on request. */
+    /// What an actor does on request.
     public enum Call {
         TELL,
-        /** Sends a message of many segments. */
+        /// Sends a message of many segments.
         TELL_MUCH,
-        /** Sends from a timer. */
+        /// Sends from a timer.
         TELL_LATER,
-        /** Sends as soon as a new connection is open. */
+        /// Sends as soon as a new connection is open.
         CONNECT,
-        /** The peer answers. */
+        /// The peer answers.
         ASK,
-        /** The peer answers and closes. */
+        /// The peer answers and closes.
         ASK_ONCE,
-        /** Both sides close after the answer, and the actor asks again at once. */
+        /// Both sides close after the answer, and the actor asks again at once.
         POLL,
-        /** Sends to the address from which the peer last sent. */
+        /// Sends to the address from which the peer last sent.
         REPLY,
         CLOSE,
-        /** Closes the connection on which the peer last sent. */
+        /// Closes the connection on which the peer last sent.
         HANG_UP
     }
 
-    /** A cue of the host. If it is a request, its actor makes the call. */
+    /// A cue of the host. If it is a request, its actor makes the call.
     public record Line(Cue cue, Call call, String peer) {}
 
-    /** An actor has sent a letter to the node with this name. */
+    /// An actor has sent a letter to the node with this name.
     public record Sent(Address to, String node, Letter letter) implements Observation {}
 
-    /** An actor has received a letter. */
+    /// An actor has received a letter.
     public record Got(Address from, Letter letter) implements Observation {}
 
-    /** An actor has closed its connection to a peer. */
+    /// An actor has closed its connection to a peer.
     public record Left(Address peer) implements Observation {}
 
-    /**
-     * Draws a script.
-     *
-     * @param hasRaces whether different nodes may act at the same time
-     */
+    /// Draws a script.
+    ///
+    /// @param hasRaces whether different nodes may act at the same time
     public static ActorScript of(int seed, boolean hasRaces) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Line> lines = new ArrayList<>();

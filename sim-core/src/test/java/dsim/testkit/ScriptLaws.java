@@ -16,10 +16,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Compares what the actors of an {@link ActorScript} report with each other, and with the events of their host. */
+/// Compares what the actors of an [ActorScript] report with each other, and with the events of their host.
 public final class ScriptLaws {
 
-    /** An actor's view of a connection: from its first message until it closes, crashes or is told of the end. */
+    /// An actor's view of a connection: from its first message until it closes, crashes or is told of the end.
     private static final class Session {
         private int sent;
         private int written;
@@ -35,7 +35,8 @@ public final class ScriptLaws {
         private int sends;
         private int drops;
 
-        /** Whether it has met a closed connection or a crashed node. Only the network can bring that news to the sender. */
+        /// Whether it has met a closed connection or a crashed node. Only the network can bring that news to the
+        /// sender.
         private boolean wasTooLate;
 
         Journey(String to, Session sender) {
@@ -77,7 +78,7 @@ public final class ScriptLaws {
         }
     }
 
-    /** Notes a drop, or a message that is lost with its connection. */
+    /// Notes a drop, or a message that is lost with its connection.
     public void onDrop(TraceEvent drop) {
         if (drop.subject() instanceof Letter letter) {
             Journey journey = Objects.requireNonNull(journeys.get(letter));
@@ -133,7 +134,7 @@ public final class ScriptLaws {
         }
     }
 
-    /** Simulated sockets trace writes, so a connection that ends before it is open has no messages. */
+    /// Simulated sockets trace writes, so a connection that ends before it is open has no messages.
     private List<Journey> traced() {
         return journeys.values().stream()
                 .filter(each -> !(tracesAtSockets
@@ -144,13 +145,13 @@ public final class ScriptLaws {
                 .toList();
     }
 
-    /** The broken laws among those of every host. */
+    /// The broken laws among those of every host.
     public Set<String> broken() {
         traced().forEach(each -> require(each.sends == 1, "a message has not exactly one send event"));
         return broken;
     }
 
-    /** Also applies the laws of a simulator, which knows what has become of each message. */
+    /// Also applies the laws of a simulator, which knows what has become of each message.
     public Set<String> brokenInSimulator(boolean losesPackets) {
         require(!hasAnonymousDrop, "a drop does not name its message");
         for (Journey each : traced()) {
@@ -164,7 +165,7 @@ public final class ScriptLaws {
         return broken();
     }
 
-    /** The letters that have arrived, each with whether its receiver has seen the end of its connection. */
+    /// The letters that have arrived, each with whether its receiver has seen the end of its connection.
     public Map<String, Boolean> arrivals() {
         Map<String, Boolean> arrivals = new TreeMap<>();
         journeys.forEach((letter, journey) -> {

@@ -42,10 +42,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A simulation as a stage. Its actors use either the direct routers, or the simulated sockets on which they meet programs. */
+/// A simulation as a stage. Its actors use either the direct routers, or the simulated sockets on which they meet
+/// programs.
 public final class SimulatedStage implements Stage {
 
-    /** The time between two cues. */
+    /// The time between two cues.
     public static final Duration GAP = Duration.ofMillis(400);
 
     private static final int PORT = 7000;
@@ -65,7 +66,7 @@ public final class SimulatedStage implements Stage {
         this.plan = Simulation.with(seed).encoding(Encoding.ALWAYS);
     }
 
-    /** The simulation, for further settings. */
+    /// The simulation, for further settings.
     public Simulation.Builder plan() {
         return plan;
     }

@@ -12,10 +12,8 @@ import dsim.testkit.HostContract.Word;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/**
- * A stream whose codec has state and differs between the two sides. Each frame states its position and whether its side spoke first,
- * so a codec that was lost, shared or swapped refuses the frame.
- */
+/// A stream whose codec has state and differs between the two sides. Each frame states its position and whether its
+/// side spoke first, so a codec that was lost, shared or swapped refuses the frame.
 record StampedWire() implements Transport<Word> {
 
     private static final Schema WORDS = Schema.of(Word.class);

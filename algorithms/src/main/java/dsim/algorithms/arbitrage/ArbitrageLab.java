@@ -4,7 +4,7 @@ import dsim.algorithms.lab.Input;
 import dsim.algorithms.lab.Lab;
 import dsim.algorithms.pricefeed.input.QuoteScript;
 
-/** The lab in which a subscriber of a price feed looks for profitable cycles with Bellman–Ford. */
+/// The lab in which a subscriber of a price feed looks for profitable cycles with Bellman–Ford.
 public final class ArbitrageLab {
 
     public static final Lab LAB = Lab.named("arbitrage", "arbitrage")

@@ -49,7 +49,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/** {@code run: bitcoin-client} and {@code run: bitcoin-peer}. */
+/// `run: bitcoin-client` and `run: bitcoin-peer`.
 @AlgorithmProvider.Names({"bitcoin-client", "bitcoin-peer"})
 public final class Bitcoin implements AlgorithmProvider {
 
@@ -176,7 +176,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .build();
     }
 
-    /** An observer that only has a sentence for the user. */
+    /// An observer that only has a sentence for the user.
     private record LiveNote(Optional<String> note) implements LiveObserver {
 
         @Override
@@ -211,9 +211,8 @@ public final class Bitcoin implements AlgorithmProvider {
         return SPREAD.metric(name, COUNT, doc, spread -> Measurement.of(1, number.applyAsDouble(spread)));
     }
 
-    /**
-     * An attempt to connect must time out well before the handshake does, or an unreachable peer would count as silent.
-     */
+    /// An attempt to connect must time out well before the handshake does, or an unreachable peer would count as
+    /// silent.
     private static Deadlines deadlines(ClientConfig config) {
         return Deadlines.DEFAULT.withConnect(
                 Duration.ofMillis(Math.max(1, config.answerWithin().toMillis() / 2)));

@@ -8,7 +8,7 @@ import dsim.algorithms.lab.Input.Places;
 import dsim.algorithms.lab.Lab;
 import dsim.algorithms.lab.Tally;
 
-/** The lab in which a client fetches a block from a peer, and tampers with it. */
+/// The lab in which a client fetches a block from a peer, and tampers with it.
 public final class BitcoinLab {
 
     public static final Lab LAB = Lab.named("bitcoin", "Bitcoin")
@@ -33,7 +33,7 @@ public final class BitcoinLab {
 
     private BitcoinLab() {}
 
-    /** The blocks that a client has fetched and submitted, or that a peer has judged. */
+    /// The blocks that a client has fetched and submitted, or that a peer has judged.
     static Tally tally() {
         return new Tally()
                 .notes(

@@ -21,7 +21,7 @@ import dsim.algorithms.election.study.MeasuredElection;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Describes the algorithm {@code run: bully} to dsim: its parameters, checks, metrics and live commands. */
+/// Describes the algorithm `run: bully` to dsim: its parameters, checks, metrics and live commands.
 @AlgorithmProvider.Names("bully")
 public final class Bully implements AlgorithmProvider, MeasuredElection {
 
@@ -46,9 +46,9 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
 
         public enum Bug {
             NONE,
-            /** An election without an announcement is not repeated. */
+            /// An election without an announcement is not repeated.
             NO_REPEAT,
-            /** A node that returns follows the leader of its first start instead of electing. */
+            /// A node that returns follows the leader of its first start instead of electing.
             OLD_LEADER
         }
 
@@ -56,11 +56,9 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
             ElectionOptions.checkWaits(answerWithin, coordinatorWithin);
         }
 
-        /**
-         * Returns how long two nodes may lead at once during a handover, if messages keep to {@code answerWithin}.
-         * Without probes, a handover takes one announcement. With probes, the announcement to the old leader may be
-         * lost, and its next probe finds the new leader.
-         */
+        /// Returns how long two nodes may lead at once during a handover, if messages keep to `answerWithin`. Without
+        /// probes, a handover takes one announcement. With probes, the announcement to the old leader may be lost, and
+        /// its next probe finds the new leader.
         Duration handoverWithin() {
             return probeEvery
                     .map(every -> answerWithin.plus(every).plus(answerWithin))

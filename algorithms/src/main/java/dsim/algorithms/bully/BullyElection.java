@@ -28,37 +28,33 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Leader election by the Bully algorithm: the highest live node leads.
- *
- * <p>Source: H. Garcia-Molina, <i>Elections in a Distributed Computing System</i>, IEEE Trans. Computers C-31(1), 1982,
- * in the form of the textbooks (A. Tanenbaum, M. van Steen, <i>Distributed Systems</i>, section on election
- * algorithms). A node that detects the failure of the leader sends ELECTION to all higher nodes. Each of them answers
- * OK and holds its own election, once. A node that receives no OK sends COORDINATOR to all others. Unlike in the paper,
- * the leader distributes no new state before it leads, and nodes do not halt meanwhile.
- *
- * <p>Additions, because messages may be lost, duplicated or late:
- *
- * <ul>
- *   <li>An election without an announcement is repeated.
- *   <li>An announcement from a lower node triggers an election.
- *   <li>An ELECTION that arrives within {@link Bully.Config#answerWithin} after an election belongs to that election:
- *       it is answered, and triggers nothing.
- *   <li>Between elections, {@link LeaderProbes} detect a failed leader, and a second one.
- * </ul>
- *
- * <p>Assumptions: crash faults only; ids are known and distinct. Known limits: two nodes may lead while messages take
- * longer than {@link Bully.Config#answerWithin}, and on the two sides of a partition. Without probes, a node that
- * misses an announcement may follow the wrong leader forever.
- */
+/// Leader election by the Bully algorithm: the highest live node leads.
+///
+/// Source: H. Garcia-Molina, _Elections in a Distributed Computing System_, IEEE Trans. Computers C-31(1), 1982, in the
+/// form of the textbooks (A. Tanenbaum, M. van Steen, _Distributed Systems_, section on election algorithms). A node
+/// that detects the failure of the leader sends ELECTION to all higher nodes. Each of them answers OK and holds its own
+/// election, once. A node that receives no OK sends COORDINATOR to all others. Unlike in the paper, the leader
+/// distributes no new state before it leads, and nodes do not halt meanwhile.
+///
+/// Additions, because messages may be lost, duplicated or late:
+///
+/// - An election without an announcement is repeated.
+/// - An announcement from a lower node triggers an election.
+/// - An ELECTION that arrives within [Bully.Config#answerWithin] after an election belongs to that election: it is
+///   answered, and triggers nothing.
+/// - Between elections, [LeaderProbes] detect a failed leader, and a second one.
+///
+/// Assumptions: crash faults only; ids are known and distinct. Known limits: two nodes may lead while messages take
+/// longer than [Bully.Config#answerWithin], and on the two sides of a partition. Without probes, a node that misses an
+/// announcement may follow the wrong leader forever.
 public final class BullyElection implements Actor<BullyMessage, BullyElection.Timer> {
 
-    /** The timers of a node. At most one of them is set at a time. */
+    /// The timers of a node. At most one of them is set at a time.
     public enum Timer {
         ANSWER_TIMEOUT,
-        /** A higher node has answered, but no COORDINATOR has arrived. */
+        /// A higher node has answered, but no COORDINATOR has arrived.
         COORDINATOR_TIMEOUT,
-        /** The election is over, and its late messages have arrived. */
+        /// The election is over, and its late messages have arrived.
         GRACE_PERIOD,
         NEXT_PROBE,
         PROBE_TIMEOUT
@@ -70,7 +66,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
     private final HostContext<BullyMessage, Timer> context;
     private final ImmutableList<Member> above;
 
-    /** Higher nodes whose connection ended during this election. */
+    /// Higher nodes whose connection ended during this election.
     private final Set<Address> disconnected = new LinkedHashSet<>();
 
     private final KnownLeader leader;
@@ -79,7 +75,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
     private final PendingTimer<Timer> timer;
     private final LeaderProbes<BullyMessage, Timer> probes;
 
-    /** Creates a node of an electorate, which includes the node itself. */
+    /// Creates a node of an electorate, which includes the node itself.
     BullyElection(ProcessId self, Electorate electorate, Bully.Config config, Context<BullyMessage, Timer> context) {
         this.self = self;
         this.electorate = electorate;
@@ -105,7 +101,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         this.above = electorate.above(self);
     }
 
-    /** Creates the nodes of an electorate. Refuses addresses that are not part of it. */
+    /// Creates the nodes of an electorate. Refuses addresses that are not part of it.
     static ActorFactory<BullyMessage, Timer> factory(Electorate electorate, Bully.Config config) {
         return context -> new BullyElection(electorate.idAt(context.self()), electorate, config, context);
     }
@@ -204,10 +200,8 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         }
     }
 
-    /**
-     * Treats a disconnected node as silent. If all higher nodes have disconnected during an election, this node leads
-     * at once.
-     */
+    /// Treats a disconnected node as silent. If all higher nodes have disconnected during an election, this node leads
+    /// at once.
     @Override
     public void onDisconnect(Address peer, DisconnectReason why) {
         if (timer.isFor(Timer.ANSWER_TIMEOUT) && isAmong(above, peer)) {

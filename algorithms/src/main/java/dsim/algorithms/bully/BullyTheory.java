@@ -22,18 +22,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
-/**
- * Message counts of one Bully election, in closed form. The nodes have the ids 1 to n and know each other, no message
- * is lost, and each node that receives an ELECTION answers it and holds its own election once. With d = n − i nodes
- * above the starter i, these send d(d + 1)/2 ELECTION; all but those to a dead node are answered; the winner announces
- * itself to n − 1 nodes.
- *
- * <p>Source: derived from H. Garcia-Molina, IEEE Trans. Computers C-31(1), 1982, as presented by A. Tanenbaum and M.
- * van Steen. Probes are not counted.
- */
+/// Message counts of one Bully election, in closed form. The nodes have the ids 1 to n and know each other, no message
+/// is lost, and each node that receives an ELECTION answers it and holds its own election once. With d = n − i nodes
+/// above the starter i, these send d(d + 1)/2 ELECTION; all but those to a dead node are answered; the winner announces
+/// itself to n − 1 nodes.
+///
+/// Source: derived from H. Garcia-Molina, IEEE Trans. Computers C-31(1), 1982, as presented by A. Tanenbaum and M. van
+/// Steen. Probes are not counted.
 public final class BullyTheory {
 
-    /** The closed forms of the total with the highest node dead. */
+    /// The closed forms of the total with the highest node dead.
     static final ClosedForms CLOSED_FORMS = new ClosedForms(
             "Bully",
             "the node that notices the crash of the highest one: best n − 1, worst 1",
@@ -61,9 +59,7 @@ public final class BullyTheory {
 
     private BullyTheory() {}
 
-    /**
-     * The elections whose messages can be counted: each starter with the highest node dead and alive, and all at once.
-     */
+    /// The elections whose messages can be counted: each starter with the highest node dead and alive, and all at once.
     static ImmutableList<ElectionTrial> elections(int n, ImmutableList<Integer> starters) {
         ImmutableList.Builder<ElectionTrial> trials = ImmutableList.builder();
         for (int i : ElectionTrial.below(n, starters)) {
@@ -76,7 +72,7 @@ public final class BullyTheory {
                 .build();
     }
 
-    /** The cost of the elections of a run that took the course above, with no node dead or only the highest. */
+    /// The cost of the elections of a run that took the course above, with no node dead or only the highest.
     static Supplier<ImmutableList<String>> of(Deployment<Bully.Config> run, SharedAggregates shared) {
         ElectionHistory history = ElectionHistory.of(shared, BullyMessage.COUNTED);
         return () -> history.statements(run.nodes().size(), BullyTheory::predict);
@@ -100,49 +96,41 @@ public final class BullyTheory {
                                 coordinatorCrashed(n, i)));
     }
 
-    /**
-     * The highest node is dead and node i starts: d² + n − 1 messages, d + 1 of them to the dead node.
-     *
-     * @param n number of nodes, the dead one included; at least 2
-     * @param i the starter, 1 to n − 1
-     * @throws IllegalArgumentException if one is out of range
-     */
+    /// The highest node is dead and node i starts: d² + n − 1 messages, d + 1 of them to the dead node.
+    ///
+    /// @param n number of nodes, the dead one included; at least 2
+    /// @param i the starter, 1 to n − 1
+    /// @throws IllegalArgumentException if one is out of range
     public static ElectionCost coordinatorCrashed(int n, int i) {
         check(n, i, n - 1);
         double d = n - i;
         return cost(new Count(d * (d + 1) / 2, d), d * (d - 1) / 2, new Count(n - 1, 1));
     }
 
-    /**
-     * The highest node is dead and all others start at once: the same as if the lowest had started, since each node
-     * holds its own election once in both cases.
-     *
-     * @param n number of nodes, the dead one included; at least 2
-     * @throws IllegalArgumentException if it is out of range
-     */
+    /// The highest node is dead and all others start at once: the same as if the lowest had started, since each node
+    /// holds its own election once in both cases.
+    ///
+    /// @param n number of nodes, the dead one included; at least 2
+    /// @throws IllegalArgumentException if it is out of range
     public static ElectionCost coordinatorCrashedAllNotice(int n) {
         return coordinatorCrashed(n, 1);
     }
 
-    /**
-     * All nodes are alive and node i starts nevertheless: d(d + 1) + n − 1 messages.
-     *
-     * @param n number of nodes, at least 2
-     * @param i the starter, 1 to n
-     * @throws IllegalArgumentException if one is out of range
-     */
+    /// All nodes are alive and node i starts nevertheless: d(d + 1) + n − 1 messages.
+    ///
+    /// @param n number of nodes, at least 2
+    /// @param i the starter, 1 to n
+    /// @throws IllegalArgumentException if one is out of range
     public static ElectionCost falseAlarm(int n, int i) {
         check(n, i, n);
         double d = n - i;
         return cost(Count.of(d * (d + 1) / 2), d * (d + 1) / 2, Count.of(n - 1));
     }
 
-    /**
-     * The mean total with the highest node dead, over all starters with equal probability: n(2n − 1)/6 + n − 1.
-     *
-     * @param n number of nodes, the dead one included; at least 2
-     * @throws IllegalArgumentException if it is out of range
-     */
+    /// The mean total with the highest node dead, over all starters with equal probability: n(2n − 1)/6 + n − 1.
+    ///
+    /// @param n number of nodes, the dead one included; at least 2
+    /// @throws IllegalArgumentException if it is out of range
     public static double coordinatorCrashedMean(int n) {
         check(n, 1, 1);
         return n * (2.0 * n - 1) / 6 + n - 1;

@@ -15,23 +15,19 @@ import dsim.algorithms.election.protocol.ProcessId;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Notices a process with the opposite order, so that the others elect without it. Two nodes that each rank themselves
- * higher would answer each other's announcements for ever.
- *
- * <p>The check needs no message of its own, which earlier releases could not read: an ELECTION always goes up, and an
- * OK always goes down.
- */
+/// Notices a process with the opposite order, so that the others elect without it. Two nodes that each rank themselves
+/// higher would answer each other's announcements for ever.
+///
+/// The check needs no message of its own, which earlier releases could not read: an ELECTION always goes up, and an OK
+/// always goes down.
 final class OrderCheck {
 
-    /**
-     * How many announcements a lower node may send without an ELECTION. A correct node sends an ELECTION before each
-     * announcement, but the network may lose or duplicate messages. Only this count reveals a process of release 0.14.0
-     * that ranks itself first.
-     */
+    /// How many announcements a lower node may send without an ELECTION. A correct node sends an ELECTION before each
+    /// announcement, but the network may lose or duplicate messages. Only this count reveals a process of release
+    /// 0.14.0 that ranks itself first.
     private static final int TOLERATED_AT_FIRST = 2;
 
-    /** After an ELECTION has shown the right order, only a restart with other options can change that order. */
+    /// After an ELECTION has shown the right order, only a restart with other options can change that order.
     private static final int TOLERATED_AFTER_ELECTION = 12;
 
     private final ProcessId self;
@@ -52,7 +48,7 @@ final class OrderCheck {
                 member -> context.send(member, isAbove(member) ? new Election() : new Ok()));
     }
 
-    /** Whether to handle a message. */
+    /// Whether to handle a message.
     boolean admits(Address from, BullyMessage message) {
         if (!context.adaptsToOtherProcesses() || electorate.at(from).isEmpty()) {
             return true;

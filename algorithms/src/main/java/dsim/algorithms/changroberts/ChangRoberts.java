@@ -26,7 +26,7 @@ import dsim.algorithms.election.study.MeasuredElection;
 import java.time.Duration;
 import java.util.Optional;
 
-/** {@code run: chang-roberts}. */
+/// `run: chang-roberts`.
 @AlgorithmProvider.Names("chang-roberts")
 public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
 
@@ -38,7 +38,7 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
 
             @Param("this algorithm has no probes") Optional<Probes> probeEvery) {
 
-        /** Lets this algorithm run a scenario that turns off the probes of Bully and of the ring. */
+        /// Lets this algorithm run a scenario that turns off the probes of Bully and of the ring.
         public enum Probes {
             NEVER
         }

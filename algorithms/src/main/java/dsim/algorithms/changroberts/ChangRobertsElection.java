@@ -15,16 +15,14 @@ import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.election.protocol.Strangers;
 import java.util.Optional;
 
-/**
- * Leader election on a one-way ring: each node sends its own id round and forwards only higher ids, so that only the
- * highest returns to its owner.
- *
- * <p>Source: E. Chang, R. Roberts, <i>An Improved Algorithm for Decentralized Extrema-Finding in Circular
- * Configurations of Processes</i>, Comm. ACM 22(5), 1979. As there, the winner's announcement makes another lap.
- *
- * <p>Assumptions: a node knows its successor only; no message is lost and no node crashes. Known limits: otherwise an
- * election never ends. The textbook ring tolerates faults.
- */
+/// Leader election on a one-way ring: each node sends its own id round and forwards only higher ids, so that only the
+/// highest returns to its owner.
+///
+/// Source: E. Chang, R. Roberts, _An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of
+/// Processes_, Comm. ACM 22(5), 1979. As there, the winner's announcement makes another lap.
+///
+/// Assumptions: a node knows its successor only; no message is lost and no node crashes. Known limits: otherwise an
+/// election never ends. The textbook ring tolerates faults.
 public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Void> {
 
     private final ProcessId self;
@@ -33,13 +31,13 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
     private final Context<ChangRobertsMessage, Void> context;
     private final Address next;
 
-    /** Whether this node has sent or forwarded a candidate since the last announcement. */
+    /// Whether this node has sent or forwarded a candidate since the last announcement.
     private boolean participates;
 
     private final KnownLeader leader;
     private final Strangers strangers;
 
-    /** The electorate lists all nodes in the order of the ring, including this node. */
+    /// The electorate lists all nodes in the order of the ring, including this node.
     ChangRobertsElection(
             ProcessId self,
             Electorate electorate,
@@ -54,7 +52,7 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
         this.next = electorate.successors(self).getFirst().address();
     }
 
-    /** Creates the nodes of a ring. Refuses addresses that are not part of it. */
+    /// Creates the nodes of a ring. Refuses addresses that are not part of it.
     static ActorFactory<ChangRobertsMessage, Void> factory(Electorate electorate, ChangRoberts.Config config) {
         return context -> new ChangRobertsElection(electorate.idAt(context.self()), electorate, config, context);
     }

@@ -32,15 +32,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Message counts of Chang and Roberts' algorithm when all n nodes start together, in closed form. The announcement
- * takes n COORDINATOR in every case, and is not part of the figures of the paper.
- *
- * <p>Source: E. Chang, R. Roberts, Comm. ACM 22(5), 1979.
- */
+/// Message counts of Chang and Roberts' algorithm when all n nodes start together, in closed form. The announcement
+/// takes n COORDINATOR in every case, and is not part of the figures of the paper.
+///
+/// Source: E. Chang, R. Roberts, Comm. ACM 22(5), 1979.
 public final class ChangRobertsTheory {
 
-    /** The closed forms of the total. */
+    /// The closed forms of the total.
     static final ClosedForms CLOSED_FORMS = new ClosedForms(
             "Chang–Roberts",
             "the order of the ids on the ring: best rising, worst falling; all nodes start together",
@@ -72,7 +70,7 @@ public final class ChangRobertsTheory {
 
     private ChangRobertsTheory() {}
 
-    /** The elections whose messages can be counted: the best, the worst and random placements, and single starters. */
+    /// The elections whose messages can be counted: the best, the worst and random placements, and single starters.
     static ImmutableList<ElectionTrial> elections(
             int n, ImmutableList<Integer> starters, ImmutableList<Seed> placements) {
         ImmutableList<Integer> rising = IntStream.rangeClosed(1, n).boxed().collect(ImmutableList.toImmutableList());
@@ -96,7 +94,7 @@ public final class ChangRobertsTheory {
         return trials.build();
     }
 
-    /** One ELECTION for each hop to the highest node, whose id then goes round. */
+    /// One ELECTION for each hop to the highest node, whose id then goes round.
     private static ElectionCost startedByOne(int n, double hops) {
         return cost(n, hops + n);
     }
@@ -113,7 +111,7 @@ public final class ChangRobertsTheory {
                 "nodes: {p: {run: chang-roberts, count: " + ranks.size() + ", identity: [" + identities + "]}}\n");
     }
 
-    /** The cost of the elections of a run that all nodes started together. */
+    /// The cost of the elections of a run that all nodes started together.
     static Supplier<ImmutableList<String>> of(Deployment<ChangRoberts.Config> run, SharedAggregates shared) {
         ElectionHistory history = ElectionHistory.of(shared, ChangRobertsMessage.COUNTED);
         int n = run.nodes().size();
@@ -144,34 +142,28 @@ public final class ChangRobertsTheory {
                 + ElectionCost.text(mean(n).total().all()) + " (n·H(n) + n)";
     }
 
-    /**
-     * The best placement: each node is followed by the next higher one. 2n − 1 ELECTION, since all but the highest id
-     * end at the next node.
-     *
-     * @param n number of nodes, at least 1
-     * @throws IllegalArgumentException if it is out of range
-     */
+    /// The best placement: each node is followed by the next higher one. 2n − 1 ELECTION, since all but the highest id
+    /// end at the next node.
+    ///
+    /// @param n number of nodes, at least 1
+    /// @throws IllegalArgumentException if it is out of range
     public static ElectionCost best(int n) {
         return cost(n, 2.0 * n - 1);
     }
 
-    /**
-     * The worst placement: each node is followed by the next lower one. n(n + 1)/2 ELECTION, since each id reaches the
-     * highest node.
-     *
-     * @param n number of nodes, at least 1
-     * @throws IllegalArgumentException if it is out of range
-     */
+    /// The worst placement: each node is followed by the next lower one. n(n + 1)/2 ELECTION, since each id reaches the
+    /// highest node.
+    ///
+    /// @param n number of nodes, at least 1
+    /// @throws IllegalArgumentException if it is out of range
     public static ElectionCost worst(int n) {
         return cost(n, n * (n + 1.0) / 2);
     }
 
-    /**
-     * The mean over all placements with equal probability: n(1 + 1/2 + ... + 1/n) ELECTION.
-     *
-     * @param n number of nodes, at least 1
-     * @throws IllegalArgumentException if it is out of range
-     */
+    /// The mean over all placements with equal probability: n(1 + 1/2 + ... + 1/n) ELECTION.
+    ///
+    /// @param n number of nodes, at least 1
+    /// @throws IllegalArgumentException if it is out of range
     public static ElectionCost mean(int n) {
         double harmonic = 0;
         for (int k = n; k > 0; k--) {
@@ -180,13 +172,11 @@ public final class ChangRobertsTheory {
         return cost(n, n * harmonic);
     }
 
-    /**
-     * One placement. Each id travels to the next higher node, and the highest all the way round: the number of ELECTION
-     * is the sum of these distances.
-     *
-     * @param ranks distinct ranks in the order of the ring, the largest wins; not empty
-     * @throws IllegalArgumentException if it is empty
-     */
+    /// One placement. Each id travels to the next higher node, and the highest all the way round: the number of
+    /// ELECTION is the sum of these distances.
+    ///
+    /// @param ranks distinct ranks in the order of the ring, the largest wins; not empty
+    /// @throws IllegalArgumentException if it is empty
     public static ElectionCost placed(ImmutableList<Integer> ranks) {
         int n = ranks.size();
         double elections = 0;

@@ -9,7 +9,7 @@ import dsim.algorithms.lab.Lab;
 import dsim.algorithms.lab.Tally;
 import java.util.Optional;
 
-/** The lab in which a ring of nodes stores a key, and looks it up. */
+/// The lab in which a ring of nodes stores a key, and looks it up.
 public final class ChordLab {
 
     public static final Lab LAB = Lab.named("chord", "Chord")
@@ -51,7 +51,7 @@ public final class ChordLab {
 
     private ChordLab() {}
 
-    /** The answers to the requests of a node or a client. */
+    /// The answers to the requests of a node or a client.
     static Tally tally() {
         return new Tally().notes(ChordObservation.Answered.class, answered -> {
             String value = answered.answer()

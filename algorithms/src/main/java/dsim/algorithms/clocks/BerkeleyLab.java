@@ -5,7 +5,7 @@ import dsim.algorithms.clocks.report.ClockSteps;
 import dsim.algorithms.lab.Input.Places;
 import dsim.algorithms.lab.Lab;
 
-/** The lab in which a master moves all clocks to their average. */
+/// The lab in which a master moves all clocks to their average.
 public final class BerkeleyLab {
 
     public static final Lab LAB = Lab.named("berkeley", "Berkeley")

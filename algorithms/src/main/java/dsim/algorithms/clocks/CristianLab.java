@@ -5,7 +5,7 @@ import dsim.algorithms.clocks.report.ClockSteps;
 import dsim.algorithms.lab.Input.Places;
 import dsim.algorithms.lab.Lab;
 
-/** The lab in which devices set their clocks by a time server. */
+/// The lab in which devices set their clocks by a time server.
 public final class CristianLab {
 
     public static final Lab LAB = Lab.named("cristian", "Cristian")

@@ -35,18 +35,16 @@ import java.util.Comparator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The parts that the descriptions of all elections share. */
+/// The parts that the descriptions of all elections share.
 public final class ElectionDescription {
 
     private ElectionDescription() {}
 
-    /**
-     * Identity, role, checks and metrics.
-     *
-     * @param handoverWithin how long two nodes of a group may lead at once during a handover
-     * @param counted the messages of an election, each with the word under which it is counted
-     * @param others further messages that are counted, but not in the total
-     */
+    /// Identity, role, checks and metrics.
+    ///
+    /// @param handoverWithin how long two nodes of a group may lead at once during a handover
+    /// @param counted the messages of an election, each with the word under which it is counted
+    /// @param others further messages that are counted, but not in the total
     public static <C extends Record, M, T> Consumer<AlgorithmDefinition.Builder<C, M, T>> of(
             Function<C, Duration> handoverWithin,
             ImmutableMap<Class<?>, String> counted,
@@ -111,7 +109,7 @@ public final class ElectionDescription {
                 }));
     }
 
-    /** The correction of the shared metrics, as the revision with the given number. */
+    /// The correction of the shared metrics, as the revision with the given number.
     public static <C extends Record, M, T> Consumer<AlgorithmDefinition.Builder<C, M, T>> revisedCount(int number) {
         return election -> election.revision(
                 number,
@@ -120,7 +118,7 @@ public final class ElectionDescription {
                 "election.duration");
     }
 
-    /** The metric {@link FirstElection}, for an algorithm whose members know each other from the start. */
+    /// The metric [FirstElection], for an algorithm whose members know each other from the start.
     public static MetricDefinition firstElection(Class<?> messages, ImmutableMap<Class<?>, String> others) {
         return new MetricDefinition(
                 FirstElection.NAME,
@@ -136,7 +134,7 @@ public final class ElectionDescription {
                 .orElseThrow();
     }
 
-    /** Transport by parameter, and the client request {@code elect}. */
+    /// Transport by parameter, and the client request `elect`.
     public static <C extends Record, M, T> Consumer<AlgorithmDefinition.Builder<C, M, T>> among(
             Class<M> messages, M startElection, Function<C, ElectionOptions> options) {
         Transport<M> datagrams = RecordTransport.datagram(messages);
@@ -146,11 +144,9 @@ public final class ElectionDescription {
                 .transport(config -> options.apply(config).transport() == Transport.Kind.STREAM ? streams : datagrams);
     }
 
-    /**
-     * The faults that an election with timeouts tolerates. A late or lost message looks like a crash, so it may cause a
-     * second leader. With probes, the two leaders find each other afterwards. Without probes, a restarted node learns
-     * the leader only by an election of its own.
-     */
+    /// The faults that an election with timeouts tolerates. A late or lost message looks like a crash, so it may cause
+    /// a second leader. With probes, the two leaders find each other afterwards. Without probes, a restarted node
+    /// learns the leader only by an election of its own.
     public static Tolerance tolerance(boolean hasProbes, boolean electsOnStart) {
         FaultKind[] timely = electsOnStart
                 ? new FaultKind[] {CRASH, POWER_LOSS, DUPLICATE, CLOCK}

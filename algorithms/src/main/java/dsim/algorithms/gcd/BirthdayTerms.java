@@ -12,14 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Lets the circle of each student show the days to the birthday, which decide the election. */
+/// Lets the circle of each student show the days to the birthday, which decide the election.
 final class BirthdayTerms implements Terms {
     private final Map<Address, Long> days = new HashMap<>();
 
-    /**
-     * The terms of a run; empty unless it consists of Bully and its GCD, so that a mixed run keeps the terms of its
-     * other lab.
-     */
+    /// The terms of a run; empty unless it consists of Bully and its GCD, so that a mixed run keeps the terms of its
+    /// other lab.
     static Optional<Terms> of(List<NodeGroup<?>> groups) {
         return groups.stream()
                         .map(NodeGroup::config)

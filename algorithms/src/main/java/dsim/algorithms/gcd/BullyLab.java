@@ -3,7 +3,7 @@ package dsim.algorithms.gcd;
 import dsim.algorithms.lab.Input.Places;
 import dsim.algorithms.lab.Lab;
 
-/** The lab in which students join through the GCD, and elect a leader by their birthdays. */
+/// The lab in which students join through the GCD, and elect a leader by their birthdays.
 public final class BullyLab {
 
     public static final Lab LAB = Lab.named("bully", "Bully with a GCD")

@@ -6,7 +6,7 @@ import dsim.algorithms.lab.Lab;
 import dsim.algorithms.lab.Tally;
 import dsim.document.Numbers;
 
-/** The lab in which a client gets the list of a group from the GCD, and greets each member. */
+/// The lab in which a client gets the list of a group from the GCD, and greets each member.
 public final class GcdLab {
 
     public static final Lab LAB = Lab.named("gcd", "GCD client")
@@ -25,7 +25,7 @@ public final class GcdLab {
 
     private GcdLab() {}
 
-    /** The answers that a client has got, and the requests that the GCD or a member has answered. */
+    /// The answers that a client has got, and the requests that the GCD or a member has answered.
     static Tally tally() {
         return new Tally()
                 .notes(

@@ -24,13 +24,10 @@ import dsim.algorithms.gossip.wire.LabMessage.Say;
 import dsim.codec.Deadlines;
 import java.time.Duration;
 
-/**
- * {@code run: gossip-lab-seed}, {@code gossip-lab-peer} and {@code gossip-lab-census}; {@code live gossip-seed} and
- * {@code live gossip-peer}.
- */
+/// `run: gossip-lab-seed`, `gossip-lab-peer` and `gossip-lab-census`; `live gossip-seed` and `live gossip-peer`.
 final class CourseNodes {
 
-    /** Programs that do not notice a closed connection are busy until it is reset. */
+    /// Programs that do not notice a closed connection are busy until it is reset.
     private static final Duration LINGER = Duration.ofSeconds(5);
 
     private static final String JSON_CORRECTION = "JSON is read and escaped as RFC 8259 says";
@@ -67,7 +64,7 @@ final class CourseNodes {
                 .build();
     }
 
-    /** The description of a node that asks for degrees. */
+    /// The description of a node that asks for degrees.
     static Algorithm<?, ?, ?> census() {
         return AlgorithmDefinition.named("gossip-lab-census", Census.Config.class, LabMessage.class, Census::new)
                 .narrator(new Sentences()) // the report lists the answers

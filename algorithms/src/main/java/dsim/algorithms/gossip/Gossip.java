@@ -20,10 +20,8 @@ import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import java.time.Duration;
 
-/**
- * {@code run: gossip-seed} and {@code run: gossip-peer}; {@code run: gossip-lab-seed} and {@code run: gossip-lab-peer}
- * speak with published programs.
- */
+/// `run: gossip-seed` and `run: gossip-peer`; `run: gossip-lab-seed` and `run: gossip-lab-peer` speak with published
+/// programs.
 @AlgorithmProvider.Names({"gossip-seed", "gossip-peer", "gossip-lab-seed", "gossip-lab-peer", "gossip-lab-census"})
 public final class Gossip implements AlgorithmProvider {
 

@@ -2,7 +2,7 @@ package dsim.algorithms.gossip;
 
 import dsim.algorithms.lab.Lab;
 
-/** The lab in which peers register with seeds, spread messages and report dead neighbours. */
+/// The lab in which peers register with seeds, spread messages and report dead neighbours.
 public final class GossipLab {
 
     public static final Lab LAB = Lab.named("gossip", "gossip")

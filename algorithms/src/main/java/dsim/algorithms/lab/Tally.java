@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** A node's result that consists of its first findings, followed by the counts of its work. */
+/// A node's result that consists of its first findings, followed by the counts of its work.
 public final class Tally implements NodeResult {
 
     private static final int FINDINGS_MAX = 8;
@@ -25,22 +25,22 @@ public final class Tally implements NodeResult {
     private long furtherFindings;
     private final Map<Work, Long> counts = new LinkedHashMap<>();
 
-    /** Turns each observation of a type into a finding, such as {@code got no answer}. Equal findings appear once. */
+    /// Turns each observation of a type into a finding, such as `got no answer`. Equal findings appear once.
     public <O> Tally notes(Class<O> observation, Function<O, String> clause) {
         return when(TraceEvent.Kind.OBSERVATION, observation, seen -> note(clause.apply(seen)));
     }
 
-    /** Counts the observations of a type. The count reads {@code has VERB 4 NOUNs}. */
+    /// Counts the observations of a type. The count reads `has VERB 4 NOUNs`.
     public Tally counts(Class<?> observation, String verb, String noun) {
         return sums(observation, verb, noun, _ -> 1);
     }
 
-    /** Like {@link #counts}, but each observation adds its own amount. */
+    /// Like [#counts], but each observation adds its own amount.
     public <O> Tally sums(Class<O> observation, String verb, String noun, ToLongFunction<O> amount) {
         return when(TraceEvent.Kind.OBSERVATION, observation, seen -> add(verb, noun, amount.applyAsLong(seen)));
     }
 
-    /** Like {@link #counts}, but counts the messages of a type that the node sends. */
+    /// Like [#counts], but counts the messages of a type that the node sends.
     public Tally countsSent(Class<?> message, String verb, String noun) {
         return when(TraceEvent.Kind.SEND, message, _ -> add(verb, noun, 1));
     }

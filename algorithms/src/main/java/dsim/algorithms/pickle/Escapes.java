@@ -2,15 +2,12 @@ package dsim.algorithms.pickle;
 
 import dsim.codec.MalformedMessageException;
 
-/** Escapes and unescapes the texts of protocol 0. */
+/// Escapes and unescapes the texts of protocol 0.
 final class Escapes {
 
     private Escapes() {}
 
-    /**
-     * Python's {@code raw-unicode-escape}: Latin-1, and four or eight hexadecimal digits behind a backslash and
-     * {@code u} or {@code U}.
-     */
+    /// Python's `raw-unicode-escape`: Latin-1, and four or eight hexadecimal digits behind a backslash and `u` or `U`.
     static String rawUnicode(String line) throws MalformedMessageException {
         StringBuilder text = new StringBuilder();
         int backslashes = 0;
@@ -30,7 +27,7 @@ final class Escapes {
         return wellFormed(text.toString());
     }
 
-    /** A text in quotes, as Python 2 wrote its {@code str}. */
+    /// A text in quotes, as Python 2 wrote its `str`.
     static String quoted(String line) throws MalformedMessageException {
         String stripped = line.strip();
         char quote = stripped.isEmpty() ? ' ' : stripped.charAt(0);

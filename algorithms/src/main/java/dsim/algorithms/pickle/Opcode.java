@@ -3,7 +3,7 @@ package dsim.algorithms.pickle;
 import dsim.codec.MalformedMessageException;
 import org.jspecify.annotations.Nullable;
 
-/** The opcodes of pickles, named as in CPython's {@code pickletools}. */
+/// The opcodes of pickles, named as in CPython's `pickletools`.
 enum Opcode {
     MARK('(', Operand.NOTHING),
     STOP('.', Operand.NOTHING),
@@ -87,7 +87,7 @@ enum Opcode {
         LINE,
         TWO_LINES;
 
-        /** The number of bytes of the operand, or of its length; not defined for a line. */
+        /// The number of bytes of the operand, or of its length; not defined for a line.
         int width() {
             return switch (this) {
                 case NOTHING, LINE, TWO_LINES -> 0;
@@ -114,7 +114,7 @@ enum Opcode {
     final int code;
     final Operand operand;
 
-    /** The reason why it is refused; empty for data. */
+    /// The reason why it is refused; empty for data.
     private final String refusal;
 
     Opcode(int code, Operand operand) {
@@ -127,12 +127,10 @@ enum Opcode {
         this.refusal = refusal;
     }
 
-    /**
-     * The opcode of a byte.
-     *
-     * @param at its position in the pickle
-     * @throws MalformedMessageException if there is none, or if it has to be data and is not
-     */
+    /// The opcode of a byte.
+    ///
+    /// @param at its position in the pickle
+    /// @throws MalformedMessageException if there is none, or if it has to be data and is not
     static Opcode of(byte code, int at, boolean isDataOnly) throws MalformedMessageException {
         Opcode opcode = BY_CODE[code & 0xff];
         if (opcode == null) {

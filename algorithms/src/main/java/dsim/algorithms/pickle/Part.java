@@ -11,27 +11,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A value during the execution of a pickle. Lists and dicts can grow after they have become part of another value, or
- * of themselves, so they are converted at the end.
- */
+/// A value during the execution of a pickle. Lists and dicts can grow after they have become part of another value, or
+/// of themselves, so they are converted at the end.
 sealed interface Part {
 
-    /** The largest size of a key: keys are hashed and compared. */
+    /// The largest size of a key: keys are hashed and compared.
     int KEY_SIZE = 1000;
 
     default Pickled value(PickleLimits limits) throws MalformedMessageException {
         return settle(1, limits).value();
     }
 
-    /**
-     * Converts the part.
-     *
-     * @param depth of its position in the whole value, from 1
-     */
+    /// Converts the part.
+    ///
+    /// @param depth of its position in the whole value, from 1
     Settled settle(int depth, PickleLimits limits) throws MalformedMessageException;
 
-    /** A tuple: converted at once if all its items are. */
+    /// A tuple: converted at once if all its items are.
     static Part tuple(List<Part> items, PickleLimits limits) throws MalformedMessageException {
         Part.Fixed tuple = new Fixed(ImmutableList.copyOf(items));
         return items.stream().allMatch(Settled.class::isInstance) ? tuple.settle(1, limits) : tuple;
@@ -44,12 +40,10 @@ sealed interface Part {
         return (int) size;
     }
 
-    /**
-     * A converted part.
-     *
-     * @param size of the value, written out
-     * @param depth of the value, at least 1
-     */
+    /// A converted part.
+    ///
+    /// @param size of the value, written out
+    /// @param depth of the value, at least 1
     record Settled(Pickled value, int size, int depth) implements Part {
 
         @Override
@@ -58,7 +52,7 @@ sealed interface Part {
         }
     }
 
-    /** A tuple that contains a list or dict. */
+    /// A tuple that contains a list or dict.
     final class Fixed extends Compound {
 
         private final ImmutableList<Part> items;
@@ -78,7 +72,7 @@ sealed interface Part {
         }
     }
 
-    /** A list or dict. */
+    /// A list or dict.
     final class Growing extends Compound {
 
         private final boolean isDict;
@@ -114,7 +108,7 @@ sealed interface Part {
         }
     }
 
-    /** A set or an object, which may get items, entries and a state after it was created. */
+    /// A set or an object, which may get items, entries and a state after it was created.
     final class Constructed extends Compound {
 
         final Growing items = new Growing(false);
@@ -151,7 +145,7 @@ sealed interface Part {
         }
     }
 
-    /** A part that contains others. */
+    /// A part that contains others.
     abstract sealed class Compound implements Part {
 
         private Optional<Settled> settled = Optional.empty();

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The stack machine that executes a complete pickle, once. */
+/// The stack machine that executes a complete pickle, once.
 final class PickleMachine {
 
-    /** The limit of CPython since 3.11: the time grows with the square of the digits. */
+    /// The limit of CPython since 3.11: the time grows with the square of the digits.
     private static final int DIGITS = 4300;
 
     private static final int NEWEST_PROTOCOL = 5;
@@ -123,7 +123,7 @@ final class PickleMachine {
         }
     }
 
-    /** Notes what an opcode for sets or objects would create. */
+    /// Notes what an opcode for sets or objects would create.
     private void describe(Opcode opcode) throws MalformedMessageException {
         switch (opcode) {
             case GLOBAL -> {
@@ -184,7 +184,7 @@ final class PickleMachine {
         }
     }
 
-    /** A frame has to fit into the rest of the pickle. */
+    /// A frame has to fit into the rest of the pickle.
     private void frame() throws MalformedMessageException {
         long length = number();
         if (length < 0 || length > pickle.length - tokens.end()) {
@@ -367,7 +367,7 @@ final class PickleMachine {
         };
     }
 
-    /** Little-endian; an empty operand is zero. */
+    /// Little-endian; an empty operand is zero.
     private BigInteger twosComplement() {
         byte[] bytes = Arrays.copyOfRange(pickle, tokens.from(), tokens.to());
         Bytes.reverse(bytes);

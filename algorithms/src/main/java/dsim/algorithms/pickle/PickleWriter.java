@@ -18,13 +18,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Writes pickles of protocols 2 to 5, byte for byte as CPython does. A text, byte string, tuple, list or dict that
- * occurs again as the same object, not an equal one, is written as a reference.
- */
+/// Writes pickles of protocols 2 to 5, byte for byte as CPython does. A text, byte string, tuple, list or dict that
+/// occurs again as the same object, not an equal one, is written as a reference.
 public final class PickleWriter {
 
-    /** The default of Python 3.8 to 3.13. */
+    /// The default of Python 3.8 to 3.13.
     public static final int DEFAULT_PROTOCOL = 4;
 
     private static final int BATCH = 1000;
@@ -37,7 +35,7 @@ public final class PickleWriter {
     private final Map<Pickled, List<Memo>> memos = new HashMap<>();
     private int memoized;
 
-    /** An object that was written before, and its index in the memo. */
+    /// An object that was written before, and its index in the memo.
     private record Memo(Pickled value, int index) {}
 
     private PickleWriter(int protocol, ByteSink out) {
@@ -45,12 +43,10 @@ public final class PickleWriter {
         this.out = out;
     }
 
-    /**
-     * Writes a value.
-     *
-     * @param protocol 2 to 5
-     * @throws IllegalArgumentException for other protocols, and for bytes in protocol 2, which would need a call
-     */
+    /// Writes a value.
+    ///
+    /// @param protocol 2 to 5
+    /// @throws IllegalArgumentException for other protocols, and for bytes in protocol 2, which would need a call
     public static void write(Pickled value, int protocol, ByteSink out) {
         if (protocol < 2 || protocol > 5) {
             throw new IllegalArgumentException("the pickle protocol must be 2 to 5, not " + protocol);
@@ -58,11 +54,9 @@ public final class PickleWriter {
         new PickleWriter(protocol, out).write(value);
     }
 
-    /**
-     * The bytes of a value.
-     *
-     * @throws IllegalArgumentException as {@link #write}
-     */
+    /// The bytes of a value.
+    ///
+    /// @throws IllegalArgumentException as [#write]
     public static byte[] bytes(Pickled value, int protocol) {
         ByteSink out = new ByteSink();
         write(value, protocol, out);
@@ -166,7 +160,7 @@ public final class PickleWriter {
         memoize(value);
     }
 
-    /** An object as long as a frame is written outside of frames. */
+    /// An object as long as a frame is written outside of frames.
     private void counted(Opcode opcode, byte[] bytes) {
         boolean isOutside = bytes.length >= FRAME_TARGET;
         if (isOutside) {
@@ -213,7 +207,7 @@ public final class PickleWriter {
         }
     }
 
-    /** Writes a dictionary in batches. As in CPython, an empty batch follows if the last one is full. */
+    /// Writes a dictionary in batches. As in CPython, an empty batch follows if the last one is full.
     private void dict(Dict dict) {
         List<Map.Entry<Pickled, Pickled>> entries =
                 new ArrayList<>(dict.entries().entrySet());

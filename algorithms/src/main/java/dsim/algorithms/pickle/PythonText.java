@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Prints values as Python does. */
+/// Prints values as Python does.
 public final class PythonText {
 
     private static final BigInteger LONG_NUMBER = BigInteger.TEN.pow(4300);
@@ -39,12 +39,12 @@ public final class PythonText {
 
     private PythonText() {}
 
-    /** The name of the Python type, such as {@code int}. */
+    /// The name of the Python type, such as `int`.
     public static String typeOf(Pickled value) {
         return Objects.requireNonNull(TYPES.get(value.getClass()));
     }
 
-    /** {@code str(value)}: a text is printed without quotes. */
+    /// `str(value)`: a text is printed without quotes.
     public static String str(Pickled value) {
         return value instanceof Text text ? text.value() : repr(value);
     }
@@ -53,14 +53,14 @@ public final class PythonText {
         return repr(value, Integer.MAX_VALUE);
     }
 
-    /** Returns a text whose first characters, at least so many, are the beginning of {@code repr(value)}. */
+    /// Returns a text whose first characters, at least so many, are the beginning of `repr(value)`.
     public static String repr(Pickled value, int length) {
         StringBuilder out = new StringBuilder();
         write(value, out, length);
         return out.toString();
     }
 
-    /** A text in one line, with invisible characters escaped as by {@code repr}. */
+    /// A text in one line, with invisible characters escaped as by `repr`.
     public static String line(String text) {
         StringBuilder out = new StringBuilder();
         text.codePoints().forEach(character -> {
@@ -73,7 +73,7 @@ public final class PythonText {
         return out.toString();
     }
 
-    /** {@code repr} of bytes: {@code b'\x80abc'}. */
+    /// `repr` of bytes: `b'\x80abc'`.
     public static String repr(byte[] bytes) {
         char quote = Bytes.contains(bytes, (byte) '\'') && !Bytes.contains(bytes, (byte) '"') ? '"' : '\'';
         StringBuilder out = new StringBuilder("b").append(quote);
@@ -142,13 +142,13 @@ public final class PythonText {
         }
     }
 
-    /** Numbers that are too long for Python to print are described. */
+    /// Numbers that are too long for Python to print are described.
     private static void write(BigInteger value, StringBuilder out) {
         out.append(
                 value.abs().compareTo(LONG_NUMBER) < 0 ? value.toString() : "<int of " + value.bitLength() + " bits>");
     }
 
-    /** The shortest digits that give the same number, with an exponent below 1e-4 and from 1e16. */
+    /// The shortest digits that give the same number, with an exponent below 1e-4 and from 1e16.
     private static void write(double value, StringBuilder out) {
         if (Double.isNaN(value)) {
             out.append("nan");

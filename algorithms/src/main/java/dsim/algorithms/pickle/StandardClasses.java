@@ -13,12 +13,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Knows how Python pickles and prints its built-in classes, and the classes of {@code datetime}. */
+/// Knows how Python pickles and prints its built-in classes, and the classes of `datetime`.
 final class StandardClasses {
 
     private static final Pickled ZERO = Pickled.of(0);
 
-    /** The widths of the numbers in the bytes of a date or time. */
+    /// The widths of the numbers in the bytes of a date or time.
     private static final ImmutableMap<String, ImmutableList<Integer>> WIDTHS = ImmutableMap.of(
             "datetime.date", ImmutableList.of(2, 1, 1),
             "datetime.time", ImmutableList.of(1, 1, 1, 3),
@@ -26,14 +26,12 @@ final class StandardClasses {
 
     private static final ImmutableList<String> DURATION = ImmutableList.of("days", "seconds", "microseconds");
 
-    /** An item of a set with the keys by which it is sorted. */
+    /// An item of a set with the keys by which it is sorted.
     private record Item(BigInteger number, String text) {}
 
     private StandardClasses() {}
 
-    /**
-     * Describes an object in the same way for all protocols. The older protocols use functions to create some values.
-     */
+    /// Describes an object in the same way for all protocols. The older protocols use functions to create some values.
     static Pickled instance(Pickled.Global type, ImmutableList<Pickled> arguments, Pickled state, boolean isCall) {
         String name = fullName(type);
         Pickled first = arguments.isEmpty() ? Pickled.none() : arguments.getFirst();
@@ -59,7 +57,7 @@ final class StandardClasses {
         return isBuiltIn ? type.name() : type.module() + "." + type.name();
     }
 
-    /** The {@code repr} of an object; empty if its class has no form of its own. */
+    /// The `repr` of an object; empty if its class has no form of its own.
     static Optional<String> repr(Pickled.Instance object) {
         List<Pickled> arguments = object.arguments();
         String name = fullName(object.type());
@@ -87,7 +85,7 @@ final class StandardClasses {
         };
     }
 
-    /** The items are sorted, so that equal sets have the same text in all processes. */
+    /// The items are sorted, so that equal sets have the same text in all processes.
     private static Optional<String> set(String name, List<Pickled> arguments) {
         if (arguments.size() != 1 || !(arguments.getFirst() instanceof Pickled.Sequence list)) {
             return Optional.empty();

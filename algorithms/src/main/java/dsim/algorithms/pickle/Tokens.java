@@ -4,7 +4,7 @@ import dsim.codec.MalformedMessageException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Splits a pickle into opcodes with their operands. An incomplete one is read again when more bytes have arrived. */
+/// Splits a pickle into opcodes with their operands. An incomplete one is read again when more bytes have arrived.
 final class Tokens {
 
     private final int limit;
@@ -16,18 +16,16 @@ final class Tokens {
     private int from;
     private int to;
 
-    /** Begins at the start of a pickle, which may have at most {@code limit} bytes. */
+    /// Begins at the start of a pickle, which may have at most `limit` bytes.
     Tokens(int limit, boolean isDataOnly) {
         this.isDataOnly = isDataOnly;
         this.limit = limit;
     }
 
-    /**
-     * Moves to the next token.
-     *
-     * @param in the pickle from its first byte, as far as it has arrived
-     * @return false if more bytes are needed
-     */
+    /// Moves to the next token.
+    ///
+    /// @param in the pickle from its first byte, as far as it has arrived
+    /// @return false if more bytes are needed
     boolean next(ByteBuffer in) throws MalformedMessageException {
         int length = in.remaining();
         if (at >= length) {
@@ -76,7 +74,7 @@ final class Tokens {
         return more(searched + 1L);
     }
 
-    /** Checks that the missing bytes are within the limit. */
+    /// Checks that the missing bytes are within the limit.
     private boolean more(long needed) throws MalformedMessageException {
         if (needed > limit) {
             throw new MalformedMessageException("a pickle of more than " + limit + " bytes");
@@ -84,7 +82,7 @@ final class Tokens {
         return false;
     }
 
-    /** A little-endian number of 1, 2 or 4 bytes, unsigned, or of 8 bytes, signed. */
+    /// A little-endian number of 1, 2 or 4 bytes, unsigned, or of 8 bytes, signed.
     static long number(ByteBuffer in, int from, int width) {
         ByteBuffer little = in.slice(in.position() + from, width).order(ByteOrder.LITTLE_ENDIAN);
         return switch (width) {
@@ -100,17 +98,17 @@ final class Tokens {
         return opcode;
     }
 
-    /** The start of its operand, after the length if it has one. */
+    /// The start of its operand, after the length if it has one.
     int from() {
         return from;
     }
 
-    /** The end of its operand, without a line end. */
+    /// The end of its operand, without a line end.
     int to() {
         return to;
     }
 
-    /** The start of the next token. */
+    /// The start of the next token.
     int end() {
         return at;
     }

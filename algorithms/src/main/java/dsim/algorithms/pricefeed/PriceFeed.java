@@ -13,11 +13,11 @@ import dsim.algorithms.pricefeed.report.FeedNarration;
 import dsim.algorithms.pricefeed.report.UnfinishedScript;
 import dsim.algorithms.pricefeed.wire.FeedWire;
 
-/** {@code run: pricefeed}. */
+/// `run: pricefeed`.
 @AlgorithmProvider.Names("pricefeed")
 public final class PriceFeed implements AlgorithmProvider {
 
-    /** Where the published feeds of the course listened. */
+    /// Where the published feeds of the course listened.
     private static final int PORT = 50403;
 
     @Override

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * How far each node has ever committed its log. The check {@code logs-agree} says nothing about a node's later entries.
- */
+/// How far each node has ever committed its log. The check `logs-agree` says nothing about a node's later entries.
 final class CommitProgress {
 
     private static final int NAMES_MAX = 3;
@@ -35,10 +33,8 @@ final class CommitProgress {
         }
     }
 
-    /**
-     * A clause that names the running nodes which have never committed this index, or an empty string if there are
-     * none.
-     */
+    /// A clause that names the running nodes which have never committed this index, or an empty string if there are
+    /// none.
     String exceptionsAt(int index) {
         List<String> behind = nodes.stream()
                 .filter(node -> running.contains(node) && highestIndex.getOrDefault(node, 0) < index)

@@ -17,12 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The leader of the highest term. A leader of an earlier term is deposed, whether it knows that or not (section 5.1).
- */
+/// The leader of the highest term. A leader of an earlier term is deposed, whether it knows that or not (section 5.1).
 final class CurrentLeader implements RoleTracker, StateSink {
 
-    /** Several only if election safety is violated. */
+    /// Several only if election safety is violated.
     private final Set<Address> leaders = new LinkedHashSet<>();
 
     private final Set<Address> paused = new HashSet<>();
@@ -76,7 +74,7 @@ final class CurrentLeader implements RoleTracker, StateSink {
         return ImmutableList.copyOf(leaders);
     }
 
-    /** {@code has-leader}. */
+    /// `has-leader`.
     Condition exists() {
         return Condition.reading(
                         this,
@@ -94,7 +92,7 @@ final class CurrentLeader implements RoleTracker, StateSink {
                         + leaders.stream().map(Address::host).collect(Collectors.joining(", "));
     }
 
-    /** {@code raft.leaderless}, in seconds. */
+    /// `raft.leaderless`, in seconds.
     Measurement leaderless() {
         return Measurement.of(
                 1, Numbers.inSeconds(leaderlessNanos), ImmutableMap.of("longest", Numbers.inSeconds(longestNanos)));

@@ -14,10 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The state machine of a node: a map that the committed commands read and write. A command names its request, such as
- * {@code put n1#3 a=v} and {@code get n1#4 a}. The node of that request answers when it applies the command.
- */
+/// The state machine of a node: a map that the committed commands read and write. A command names its request, such as
+/// `put n1#3 a=v` and `get n1#4 a`. The node of that request answers when it applies the command.
 final class KeyValueStore {
 
     private static final String LIVE_HOST = "127.0.0.1";
@@ -25,10 +23,10 @@ final class KeyValueStore {
     private final HostContext<?, ?> context;
     private final Map<String, String> values = new HashMap<>();
 
-    /** A forwarded command may be duplicated, and must take effect once (section 8 of the paper). */
+    /// A forwarded command may be duplicated, and must take effect once (section 8 of the paper).
     private final Set<String> applied = new HashSet<>();
 
-    /** The operations of this node's clients, by their commands. */
+    /// The operations of this node's clients, by their commands.
     private final Map<String, Long> waiting = new HashMap<>();
 
     private long operations;
@@ -38,7 +36,7 @@ final class KeyValueStore {
         this.operations = this.context.processBase() + context.requestBase();
     }
 
-    /** Begins a write, and returns its command. */
+    /// Begins a write, and returns its command.
     String begin(Put put) {
         return begin(
                 new Operation.Write(++operations, put.key(), put.value()),
@@ -46,7 +44,7 @@ final class KeyValueStore {
                 escaped(put.key()) + "=" + put.value());
     }
 
-    /** Begins a read, and returns its command. */
+    /// Begins a read, and returns its command.
     String begin(Get get) {
         return begin(new Operation.Read(++operations, get.key()), "get", escaped(get.key()));
     }
@@ -58,7 +56,7 @@ final class KeyValueStore {
         return command;
     }
 
-    /** The nodes of a live run share their host, and differ only in the ports that the operating system has chosen. */
+    /// The nodes of a live run share their host, and differ only in the ports that the operating system has chosen.
     private String nodeName() {
         Address self = context.self();
         return self.host().equals(LIVE_HOST) ? self.toString() : self.host();
@@ -68,7 +66,7 @@ final class KeyValueStore {
         return key.replace("%", "%25").replace("=", "%3D");
     }
 
-    /** Applies a command. Commands of other forms leave the map as it is. */
+    /// Applies a command. Commands of other forms leave the map as it is.
     void apply(String command) {
         List<String> words = Splitter.on(' ').limit(3).splitToList(command);
         if (words.size() < 3 || !applied.add(command)) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Raft's {@code election.agreement}. */
+/// Raft's `election.agreement`.
 final class KnownLeaders implements Metric {
 
     private static final ImmutableSet<Kind> KINDS =
@@ -37,7 +37,7 @@ final class KnownLeaders implements Metric {
         }
     }
 
-    /** Returns whether the event has changed which nodes run, or whom they follow. */
+    /// Returns whether the event has changed which nodes run, or whom they follow.
     private boolean update(LeaderView view, TraceEvent event) {
         return switch (event.kind()) {
             case START -> {

@@ -14,13 +14,11 @@ import dsim.trace.TraceEvent.Kind;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * The condition {@code has-quorum}: a majority has answered the leader within the last election timeout. A leader that
- * is cut off keeps its role, so {@code has-leader} cannot tell whether commands can still be committed.
- */
+/// The condition `has-quorum`: a majority has answered the leader within the last election timeout. A leader that is
+/// cut off keeps its role, so `has-leader` cannot tell whether commands can still be committed.
 final class LeaderQuorum implements Condition {
 
-    /** Time passes even if nothing arrives, and the leader's timers show it. */
+    /// Time passes even if nothing arrives, and the leader's timers show it.
     private static final ImmutableSet<Kind> KINDS =
             Sets.immutableEnumSet(Sets.union(STATE_CHANGES, ImmutableSet.of(Kind.DELIVER, Kind.TIMER)));
 
@@ -29,7 +27,7 @@ final class LeaderQuorum implements Condition {
     private final int nodes;
     private final long timeoutNanos;
 
-    /** When the present leader last heard from each follower. */
+    /// When the present leader last heard from each follower.
     private final Map<Address, Long> answeredAtNanos = new HashMap<>();
 
     private long nowNanos;
@@ -66,7 +64,7 @@ final class LeaderQuorum implements Condition {
         return KINDS;
     }
 
-    /** The leader itself is part of its majority. */
+    /// The leader itself is part of its majority.
     @Override
     public boolean holds() {
         return hasLeader.holds() && 2 * (followers() + 1) > nodes;

@@ -8,10 +8,8 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.Optional;
 
-/**
- * The term of one node, and the leader of that term. A follower does not report its leader, so this class reads it from
- * the messages.
- */
+/// The term of one node, and the leader of that term. A follower does not report its leader, so this class reads it
+/// from the messages.
 final class LeaderView {
 
     private long term;
@@ -21,12 +19,12 @@ final class LeaderView {
         return term;
     }
 
-    /** The leader of the present term, if the node knows it. */
+    /// The leader of the present term, if the node knows it.
     Optional<Address> leader() {
         return leader;
     }
 
-    /** Takes an event of the node, and returns whether its leader has changed. */
+    /// Takes an event of the node, and returns whether its leader has changed.
     boolean learn(TraceEvent event) {
         Optional<Address> before = leader;
         boolean isDelivery = event.kind() == Kind.DELIVER;

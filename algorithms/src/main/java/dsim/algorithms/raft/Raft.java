@@ -20,7 +20,7 @@ import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import java.time.Duration;
 
-/** {@code run: raft}. */
+/// `run: raft`.
 @AlgorithmProvider.Names("raft")
 public final class Raft implements AlgorithmProvider {
 
@@ -42,9 +42,9 @@ public final class Raft implements AlgorithmProvider {
 
         public enum Bug {
             NONE,
-            /** A node does not persist for whom it has voted. */
+            /// A node does not persist for whom it has voted.
             LOST_VOTE,
-            /** A leader answers reads from its own state, although it may have been deposed. */
+            /// A leader answers reads from its own state, although it may have been deposed.
             STALE_READ
         }
     }

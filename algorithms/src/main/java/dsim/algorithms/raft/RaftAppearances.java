@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Shows the role, the term and the log of each node. They follow from what it persists, receives and reports. */
+/// Shows the role, the term and the log of each node. They follow from what it persists, receives and reports.
 final class RaftAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private static final String LOGS = "Logs: the term of each entry, filled if committed";
@@ -36,7 +36,7 @@ final class RaftAppearances implements Function<TraceEvent, Map<Address, Appeara
 
     private final Map<Address, Server> servers = new LinkedHashMap<>();
 
-    /** The texts of the restarts that lose the saved state. */
+    /// The texts of the restarts that lose the saved state.
     private final Set<String> wipes = new HashSet<>();
 
     private long wipedAtNanos = -1;
@@ -71,7 +71,7 @@ final class RaftAppearances implements Function<TraceEvent, Map<Address, Appeara
         return ImmutableMap.copyOf(changed);
     }
 
-    /** Returns whether the event concerns the picture. */
+    /// Returns whether the event concerns the picture.
     private boolean update(Server server, TraceEvent event) {
         Object subject = event.subject();
         if (event.kind() == Kind.START || event.kind() == Kind.CRASH) {

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The conditions that a scenario can expect of Raft nodes. Figure 3 of the paper names them. */
+/// The conditions that a scenario can expect of Raft nodes. Figure 3 of the paper names them.
 final class RaftChecks {
 
     private RaftChecks() {}
 
-    /** Election safety: at most one leader can be elected in a given term. */
+    /// Election safety: at most one leader can be elected in a given term.
     static Condition oneLeaderPerTerm() {
         Map<Long, TraceEvent> leaders = new HashMap<>();
         List<TraceEvent> rivals = new ArrayList<>();
@@ -45,7 +45,7 @@ final class RaftChecks {
                 .advising("Run until a majority of the nodes has elected a leader");
     }
 
-    /** State machine safety: no two nodes commit different entries at the same index. */
+    /// State machine safety: no two nodes commit different entries at the same index.
     static Condition logsAgree(List<Address> nodes) {
         CommitProgress progress = new CommitProgress(nodes);
         Map<Integer, TraceEvent> firstCommits = new HashMap<>();

@@ -25,22 +25,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Leader election and log replication by the Raft algorithm.
- *
- * <p>Source: D. Ongaro, J. Ousterhout, <i>In Search of an Understandable Consensus Algorithm</i>, USENIX ATC 2014,
- * figure 2. Departures: a follower forwards commands; a leader sends new entries with its next heartbeat. Left out:
- * changes of the membership, and compaction of the log. Assumptions: crash faults; what a node persists survives.
- */
+/// Leader election and log replication by the Raft algorithm.
+///
+/// Source: D. Ongaro, J. Ousterhout, _In Search of an Understandable Consensus Algorithm_, USENIX ATC 2014, figure 2.
+/// Departures: a follower forwards commands; a leader sends new entries with its next heartbeat. Left out: changes of
+/// the membership, and compaction of the log. Assumptions: crash faults; what a node persists survives.
 public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
 
     public enum Timer {
-        /** No leader was heard of: time to become one. */
+        /// No leader was heard of: time to become one.
         ELECTION,
         HEARTBEAT
     }
 
-    /** The state that survives a crash. */
+    /// The state that survives a crash.
     record Saved(long term, Optional<Address> vote, ImmutableList<Entry> log) {}
 
     enum Role {
@@ -63,7 +61,7 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
     private int committed;
     private final Set<Address> votes = new LinkedHashSet<>();
 
-    /** A leader's record of how many entries of its log each other node is known to have, and where to try next. */
+    /// A leader's record of how many entries of its log each other node is known to have, and where to try next.
     private final Map<Address, Integer> matching = new HashMap<>();
 
     private final Map<Address, Integer> next = new HashMap<>();
@@ -199,7 +197,7 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
         }
     }
 
-    /** A read goes through the log, since only a majority can confirm that the leader still leads. */
+    /// A read goes through the log, since only a majority can confirm that the leader still leads.
     private void onGet(RaftInput.Get get) {
         if (leader.isEmpty()) {
             context.emit(new RaftObservation.Refused());
@@ -266,9 +264,7 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
         }
     }
 
-    /**
-     * Commits what a majority has. Entries of earlier terms are committed only with one of this term (section 5.4.2).
-     */
+    /// Commits what a majority has. Entries of earlier terms are committed only with one of this term (section 5.4.2).
     private void commit() {
         for (int index = log.size(); index > committed && termOf(index) == term; index--) {
             int needed = index;
@@ -291,7 +287,7 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
 
     // ---- log
 
-    /** The term of an entry, from 1; 0 if there is none. */
+    /// The term of an entry, from 1; 0 if there is none.
     private long termOf(int index) {
         return index == 0 ? 0 : log.get(index - 1).term();
     }

@@ -11,7 +11,7 @@ import dsim.check.Requests;
 import dsim.trace.TraceEvent;
 import java.util.List;
 
-/** An {@code append} is done when its command is committed, a {@code put} or {@code get} when its node has answered. */
+/// An `append` is done when its command is committed, a `put` or `get` when its node has answered.
 final class RaftRequests implements RequestTracker {
     private final RequestTracker operations = RequestTracker.ofOperations();
     private final ListMultimap<String, ClientRequest> uncommitted = LinkedListMultimap.create();

@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Whom a Raft node takes for the leader, and which entries it has committed. */
+/// Whom a Raft node takes for the leader, and which entries it has committed.
 final class RaftResult implements NodeResult {
 
     private static final int SHOWN_MAX = 8;

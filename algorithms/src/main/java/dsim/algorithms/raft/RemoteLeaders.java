@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Adds to a narration whom a node follows in another process, and that the node cannot catch up with this leader. */
+/// Adds to a narration whom a node follows in another process, and that the node cannot catch up with this leader.
 final class RemoteLeaders implements Function<TraceEvent, Optional<String>> {
 
-    /** A follower that has kept its log needs only a few refusals to catch up. */
+    /// A follower that has kept its log needs only a few refusals to catch up.
     private static final int REFUSALS_WHEN_STUCK = 50;
 
     private final Function<TraceEvent, Optional<String>> narration;
     private final Map<Address, Integer> refusalsInARow = new HashMap<>();
 
-    /** For each node of this process, the lowest term whose leader would be news. */
+    /// For each node of this process, the lowest term whose leader would be news.
     private final Map<Address, Long> nextTerms = new HashMap<>();
 
     RemoteLeaders(Function<TraceEvent, Optional<String>> narration) {

@@ -9,13 +9,11 @@ import dsim.algorithms.election.protocol.OppositeOrders;
 import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.ring.RingMessage.Ack;
 
-/**
- * Lets the processes of a live ring compare their orders. The laps do not show an order, because each node picks the
- * winner itself.
- *
- * <p>A greeting acknowledges a lap with a negative number, which no real lap has. Earlier releases ignore that
- * acknowledgement, whereas they would warn of a new type of message.
- */
+/// Lets the processes of a live ring compare their orders. The laps do not show an order, because each node picks the
+/// winner itself.
+///
+/// A greeting acknowledges a lap with a negative number, which no real lap has. Earlier releases ignore that
+/// acknowledgement, whereas they would warn of a new type of message.
 final class OrderGreetings {
 
     private final Electorate electorate;

@@ -20,7 +20,7 @@ import dsim.algorithms.election.study.MeasuredElection;
 import java.time.Duration;
 import java.util.Optional;
 
-/** {@code run: ring}. */
+/// `run: ring`.
 @AlgorithmProvider.Names("ring")
 public final class Ring implements AlgorithmProvider, MeasuredElection {
 
@@ -47,7 +47,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
 
         public enum Bug {
             NONE,
-            /** A dead node is skipped in the lap that collects ids, but not in the lap that announces the leader. */
+            /// A dead node is skipped in the lap that collects ids, but not in the lap that announces the leader.
             NO_SKIP
         }
 

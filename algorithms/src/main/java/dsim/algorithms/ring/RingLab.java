@@ -6,10 +6,10 @@ import dsim.algorithms.lab.Input.Places;
 import dsim.algorithms.lab.Lab;
 import java.util.Optional;
 
-/** The lab in which processes elect a coordinator, on a ring or by Bully. */
+/// The lab in which processes elect a coordinator, on a ring or by Bully.
 public final class RingLab {
 
-    /** An identifier takes the place of the days to a birthday. */
+    /// An identifier takes the place of the days to a birthday.
     private static final int ID_MAX = 366;
 
     public static final Lab LAB = Lab.named("ring", "Bully and ring")

@@ -12,10 +12,10 @@ import dsim.trace.TraceEvent;
 import java.util.List;
 import java.util.Optional;
 
-/** Explains the ring: the strongest id on the list of a lap wins, even if the lap has skipped a stronger node. */
+/// Explains the ring: the strongest id on the list of a lap wins, even if the lap has skipped a stronger node.
 final class RingReasons extends ElectionReasons {
 
-    /** The ids in the message that is being handled. */
+    /// The ids in the message that is being handled.
     private List<ProcessId> list = List.of();
 
     RingReasons(Deployment<?> run) {

@@ -25,20 +25,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/**
- * Message counts of elections on the textbook ring, in closed form. No message is lost and no node crashes meanwhile.
- * An election takes two laps, in each of which every live node sends one message to the next live one. On the first lap
- * each dead node gets one message from its predecessor; the second lap skips it, since it is not in the list.
- *
- * <p>Source: derived from the algorithm as presented by A. Tanenbaum and M. van Steen, and by A. Silberschatz and P.
- * Galvin. Acknowledgements and probes are not counted.
- */
+/// Message counts of elections on the textbook ring, in closed form. No message is lost and no node crashes meanwhile.
+/// An election takes two laps, in each of which every live node sends one message to the next live one. On the first
+/// lap each dead node gets one message from its predecessor; the second lap skips it, since it is not in the list.
+///
+/// Source: derived from the algorithm as presented by A. Tanenbaum and M. van Steen, and by A. Silberschatz and P.
+/// Galvin. Acknowledgements and probes are not counted.
 public final class RingTheory {
 
     private static final ClosedForm ONE_CRASHED =
             new ClosedForm("2n − 1", n -> elections(1, n - 1, 1).total().all());
 
-    /** The closed forms of the total with one node dead. */
+    /// The closed forms of the total with one node dead.
     static final ClosedForms CLOSED_FORMS = new ClosedForms(
             "ring",
             "n only: each election takes two laps",
@@ -52,7 +50,7 @@ public final class RingTheory {
     private static final Situation ALL_NOTICE =
             new Situation("highest crashed, all others start", "(n − 1)(2n − 1)", Role.NONE);
 
-    /** Each of n elections carries lists of up to n nodes: more live nodes take too much memory. */
+    /// Each of n elections carries lists of up to n nodes: more live nodes take too much memory.
     private static final int ALL_NOTICE_MAX = 256;
 
     static final ImmutableList<Comparison> COMPARISONS = ImmutableList.of(
@@ -71,7 +69,7 @@ public final class RingTheory {
 
     private RingTheory() {}
 
-    /** The elections whose messages can be counted: the highest node is dead, one node starts, or all others. */
+    /// The elections whose messages can be counted: the highest node is dead, one node starts, or all others.
     static ImmutableList<ElectionTrial> elections(int n, ImmutableList<Integer> starters) {
         ImmutableList.Builder<ElectionTrial> trials = ImmutableList.builder();
         for (int i : ElectionTrial.below(n, starters)) {
@@ -83,7 +81,7 @@ public final class RingTheory {
         return trials.build();
     }
 
-    /** The cost of the elections of a run in which no live node was skipped, and no lap was left over or unfinished. */
+    /// The cost of the elections of a run in which no live node was skipped, and no lap was left over or unfinished.
     static Supplier<ImmutableList<String>> of(Deployment<Ring.Config> run, SharedAggregates shared) {
         ElectionHistory history = ElectionHistory.of(shared, RingMessage.COUNTED);
         List<Duration> timeouts =
@@ -97,10 +95,8 @@ public final class RingTheory {
         };
     }
 
-    /**
-     * The elections to which the formulas apply. If there are several laps, one lap may still wait for a dead node when
-     * all nodes agree.
-     */
+    /// The elections to which the formulas apply. If there are several laps, one lap may still wait for a dead node
+    /// when all nodes agree.
     private static Set<ObservedElection> regular(
             ElectionHistory history, Duration shortestTimeout, Duration longestTimeout) {
         Set<ObservedElection> regular = new HashSet<>();
@@ -132,15 +128,13 @@ public final class RingTheory {
                 elections(starters, n - dead, dead));
     }
 
-    /**
-     * One election for each of several starters: 2 messages for each live node and election, and one for each dead node
-     * and election.
-     *
-     * @param starters number of nodes that start an election, at the same time or not; 1 to {@code live}
-     * @param live number of live nodes, at least 1
-     * @param dead number of dead nodes, not negative
-     * @throws IllegalArgumentException if one is out of range
-     */
+    /// One election for each of several starters: 2 messages for each live node and election, and one for each dead
+    /// node and election.
+    ///
+    /// @param starters number of nodes that start an election, at the same time or not; 1 to `live`
+    /// @param live number of live nodes, at least 1
+    /// @param dead number of dead nodes, not negative
+    /// @throws IllegalArgumentException if one is out of range
     public static ElectionCost elections(int starters, int live, int dead) {
         if (live < 1 || dead < 0) {
             throw new IllegalArgumentException("a ring needs at least 1 live node, not " + live + " and " + dead);

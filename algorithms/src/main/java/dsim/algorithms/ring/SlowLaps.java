@@ -13,7 +13,7 @@ import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Names the timeout if an ELECTION returns after its starter has given it up, and no node wins afterwards. */
+/// Names the timeout if an ELECTION returns after its starter has given it up, and no node wins afterwards.
 final class SlowLaps implements ReportObserver, MessageSink {
 
     private record Start(Address node, Lap lap) {}

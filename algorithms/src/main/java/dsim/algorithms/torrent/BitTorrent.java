@@ -64,9 +64,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/**
- * {@code run: torrent-tracker}, {@code run: torrent-peer}, {@code run: file-transfer}, and the client of real torrents.
- */
+/// `run: torrent-tracker`, `run: torrent-peer`, `run: file-transfer`, and the client of real torrents.
 @AlgorithmProvider.Names({"torrent-tracker", "torrent-peer", "file-transfer", "torrent-client"})
 public final class BitTorrent implements AlgorithmProvider {
 
@@ -175,11 +173,9 @@ public final class BitTorrent implements AlgorithmProvider {
                 .build();
     }
 
-    /**
-     * The checks and metrics of file distribution, for peers and servers.
-     *
-     * @param nodes names the nodes that need the file
-     */
+    /// The checks and metrics of file distribution, for peers and servers.
+    ///
+    /// @param nodes names the nodes that need the file
     private static <C extends Record, T> void measured(
             AlgorithmDefinition.Builder<C, TorrentMessage, T> algorithm,
             String nodes,

@@ -4,10 +4,10 @@ import dsim.algorithms.lab.Input.Places;
 import dsim.algorithms.lab.Lab;
 import java.time.Duration;
 
-/** The lab in which a server and a swarm of peers distribute the same file. */
+/// The lab in which a server and a swarm of peers distribute the same file.
 public final class TorrentLab {
 
-    /** The server needs 4.8 h to send 1 GiB to 20 clients, so a run gets 8 h for each GiB. */
+    /// The server needs 4.8 h to send 1 GiB to 20 clients, so a run gets 8 h for each GiB.
     private static final Places SIZE = new Places.Size(Duration.ofHours(2), Duration.ofHours(8));
 
     public static final Lab LAB = Lab.named("torrent", "file distribution")

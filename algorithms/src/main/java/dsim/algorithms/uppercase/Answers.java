@@ -12,7 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Every client that asked has an answer: {@code answered}. */
+/// Every client that asked has an answer: `answered`.
 final class Answers implements Condition {
 
     private final Set<Address> asked = new HashSet<>();

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Says when the clients have their answers, or why they have none. Clients with the same outcome share a sentence. */
+/// Says when the clients have their answers, or why they have none. Clients with the same outcome share a sentence.
 final class ClientOutcomes implements ReportObserver {
 
     private static final int SENTENCES_MAX = 4;

@@ -7,7 +7,7 @@ import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 import dsim.trace.TraceEvent;
 import java.util.List;
 
-/** The outcome of a client's one request, for {@code live run --only}. */
+/// The outcome of a client's one request, for `live run --only`.
 final class ClientResult implements NodeResult {
 
     private static final int TEXT_MAX = 80;

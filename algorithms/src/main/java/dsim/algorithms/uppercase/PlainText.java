@@ -12,7 +12,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The codec of the course's programs, which send the text in UTF-8 and nothing else: no length, and no end mark. */
+/// The codec of the course's programs, which send the text in UTF-8 and nothing else: no length, and no end mark.
 record PlainText(Kind kind) implements Transport<Text>, Codec<Text> {
 
     static final PlainText DATAGRAMS = new PlainText(Kind.DATAGRAM);
@@ -28,7 +28,7 @@ record PlainText(Kind kind) implements Transport<Text>, Codec<Text> {
         out.putBytes(message.text().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Reads what has arrived, as {@code recv(2048)} does. An incomplete character waits for the rest of the stream. */
+    /// Reads what has arrived, as `recv(2048)` does. An incomplete character waits for the rest of the stream.
     @Override
     public Optional<Decoded<Text>> decode(ByteBuffer in) throws MalformedMessageException {
         int cut = Math.max(0, in.remaining() - Text.MAX_BYTES);

@@ -4,7 +4,7 @@ import dsim.algorithm.LiveObserver;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/** Lets {@code serve uppercase} print a line for each text that it receives. */
+/// Lets `serve uppercase` print a line for each text that it receives.
 final class ReceivedTexts implements LiveObserver {
 
     @Override

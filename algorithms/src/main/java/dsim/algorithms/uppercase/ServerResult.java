@@ -5,7 +5,7 @@ import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.List;
 
-/** The number of requests that a server has answered, for {@code live run --only}. */
+/// The number of requests that a server has answered, for `live run --only`.
 final class ServerResult implements NodeResult {
 
     private long answers;

@@ -21,21 +21,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Shows each client's text and its answer. For each kind of outcome, it sketches the first request that has ended that
- * way.
- */
+/// Shows each client's text and its answer. For each kind of outcome, it sketches the first request that has ended that
+/// way.
 final class TextAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
     private static final int TEXT_MAX = 20;
     private static final int ROWS_MAX = 8;
     private static final Address NETWORK = Address.of("(network)", 0);
 
-    /** A row of a sketch. The network is a place too. */
+    /// A row of a sketch. The network is a place too.
     private record Row(long atNanos, String place, String action) {}
 
     private final Map<Address, ClientConfig> clients = new HashMap<>();
 
-    /** The rows of each open request, by the host of its client. */
+    /// The rows of each open request, by the host of its client.
     private final Map<String, List<Row>> open = new HashMap<>();
 
     private final Set<String> explained = new HashSet<>();
@@ -104,7 +102,7 @@ final class TextAppearances implements Function<TraceEvent, Map<Address, Appeara
         return ImmutableMap.of();
     }
 
-    /** Adds a row to the open request of the client that sends or receives a message. */
+    /// Adds a row to the open request of the client that sends or receives a message.
     private void note(TraceEvent event, String place, String action) {
         Address client = clients.containsKey(event.node()) ? event.node() : event.peer();
         List<Row> rows = open.get(client.host());

@@ -13,7 +13,7 @@ import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Each text of a client is a request. */
+/// Each text of a client is a request.
 final class TextRequests implements RequestTracker {
     private final Map<Address, ClientRequest> latest = new HashMap<>();
 

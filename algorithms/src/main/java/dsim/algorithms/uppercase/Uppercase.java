@@ -20,7 +20,7 @@ import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 import dsim.document.Numbers;
 import java.time.Duration;
 
-/** {@code run: uppercase-server} and {@code run: uppercase-client}. */
+/// `run: uppercase-server` and `run: uppercase-client`.
 @AlgorithmProvider.Names({"uppercase-server", "uppercase-client"})
 public final class Uppercase implements AlgorithmProvider {
 
@@ -36,9 +36,9 @@ public final class Uppercase implements AlgorithmProvider {
                             + Text.MAX_BYTES + " at most");
 
     public enum Protocol {
-        /** One datagram each way; it may be lost. */
+        /// One datagram each way; it may be lost.
         UDP,
-        /** A connection for each text. */
+        /// A connection for each text.
         TCP;
 
         PlainText transport() {

@@ -14,7 +14,7 @@ import dsim.document.Value;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/** Ends {@code live uppercase} with the answer, or with the reason why there is none. */
+/// Ends `live uppercase` with the answer, or with the reason why there is none.
 final class UppercaseCall implements LiveObserver {
 
     private final ClientConfig config;

@@ -12,14 +12,14 @@ import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.algorithms.uppercase.UppercaseObservation.Cut;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 
-/** Sends one text and waits for the answer. Over UDP that is one datagram; over TCP it ends when the server closes. */
+/// Sends one text and waits for the answer. Over UDP that is one datagram; over TCP it ends when the server closes.
 public final class UppercaseClient implements Actor<Text, UppercaseClient.Timer> {
 
     public enum Timer {
         ANSWER_TIMEOUT
     }
 
-    /** A server that sends more characters is not waited for. */
+    /// A server that sends more characters is not waited for.
     private static final int ANSWER_MAX = 1 << 16;
 
     private final ClientConfig config;

@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** Answers each text in capitals, one client after the other. */
+/// Answers each text in capitals, one client after the other.
 public final class UppercaseServer implements Actor<Text, UppercaseServer.Timer> {
 
     public enum Timer {
-        /** The first request in the queue is done. */
+        /// The first request in the queue is done.
         DONE
     }
 

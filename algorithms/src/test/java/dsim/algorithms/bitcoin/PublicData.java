@@ -9,7 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Public test sets, from the folder that the property {@value #PROPERTY} names. Without it, a test that reads them is skipped. */
+/// Public test sets, from the folder that the property {@value #PROPERTY} names. Without it, a test that reads them is
+/// skipped.
 public final class PublicData {
 
     private static final String PROPERTY = "bitcoin.data";
@@ -26,7 +27,7 @@ public final class PublicData {
         }
     }
 
-    /** The lines of a file of test vectors. */
+    /// The lines of a file of test vectors.
     public static List<String> vectors(String file) {
         return new String(bytes("vectors/" + file), StandardCharsets.UTF_8)
                 .lines()

@@ -7,7 +7,7 @@ import dsim.document.BoxDiagram.Stroke;
 import dsim.document.BoxDiagram.Tone;
 import java.util.DoubleSummaryStatistics;
 
-/** Draws boxes and arrows, centred below their title. */
+/// Draws boxes and arrows, centred below their title.
 final class BoxPainter {
 
     private static final double TOP = 40;
@@ -15,10 +15,10 @@ final class BoxPainter {
     private static final double PADDING = 4;
     private static final double HEAD = 9;
 
-    /** The label of a longer arrow stands past the middle, so that the labels within a triangle do not meet. */
+    /// The label of a longer arrow stands past the middle, so that the labels within a triangle do not meet.
     private static final double LONG_ARROW = 150;
 
-    /** The distance from the baseline of a text to its middle. */
+    /// The distance from the baseline of a text to its middle.
     private static final double BASELINE = 4.5;
 
     private final BoxDiagram diagram;
@@ -27,7 +27,7 @@ final class BoxPainter {
     private final double shiftX;
     private final double shiftY;
 
-    /** Prepares a drawing, which is wider than {@code widthMin} only if the boxes need that. */
+    /// Prepares a drawing, which is wider than `widthMin` only if the boxes need that.
     BoxPainter(BoxDiagram diagram, double widthMin) {
         DoubleSummaryStatistics xs = new DoubleSummaryStatistics();
         DoubleSummaryStatistics ys = new DoubleSummaryStatistics();
@@ -123,19 +123,19 @@ final class BoxPainter {
         }
     }
 
-    /** Two arrows in opposite directions keep to their right, so that they do not hide each other. */
+    /// Two arrows in opposite directions keep to their right, so that they do not hide each other.
     private boolean hasWayBack(Link link) {
         return diagram.links().stream()
                 .anyMatch(other -> other.from().equals(link.to()) && other.to().equals(link.from()));
     }
 
-    /** The x at which an arrow aims. In a flat box, it is near the other end, so that the arrow is not flat too. */
+    /// The x at which an arrow aims. In a flat box, it is near the other end, so that the arrow is not flat too.
     private static double nearest(Box box, double x) {
         double room = StrictMath.max(0, halfWidth(box) - 2 * halfHeight(box));
         return Math.clamp(x, box.x() - room, box.x() + room);
     }
 
-    /** The distance from the point at which an arrow aims to the frame, in a direction of length 1. */
+    /// The distance from the point at which an arrow aims to the frame, in a direction of length 1.
     private static double toFrame(Box box, double dx, double dy) {
         double beside = box.x() + halfWidth(box) - nearest(box, Double.POSITIVE_INFINITY);
         return 1 / StrictMath.max(StrictMath.abs(dx) / beside, StrictMath.abs(dy) / halfHeight(box));

@@ -4,10 +4,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The colours of drawings, on light and on dark paper. C0 to C5 tell series apart, and are safe for colour-blind
- * readers (M. Okabe, K. Ito, <i>Color Universal Design</i>, 2008, adjusted for both backgrounds).
- */
+/// The colours of drawings, on light and on dark paper. C0 to C5 tell series apart, and are safe for colour-blind
+/// readers (M. Okabe, K. Ito, _Color Universal Design_, 2008, adjusted for both backgrounds).
 enum Colour {
     PAPER("#ffffff", "#14171c"),
     INK("#1b1f24", "#e8eaed"),
@@ -28,18 +26,18 @@ enum Colour {
         this.dark = dark;
     }
 
-    /** The colour as a value in CSS, which follows the page's dark mode. */
+    /// The colour as a value in CSS, which follows the page's dark mode.
     String css() {
         return "var(--" + name().toLowerCase(Locale.ROOT) + ")";
     }
 
-    /** The colour as the value of an attribute in a file. */
+    /// The colour as the value of an attribute in a file.
     @Override
     public String toString() {
         return light;
     }
 
-    /** Sets the CSS variables of all colours. */
+    /// Sets the CSS variables of all colours.
     static String variables(boolean isDark) {
         return Stream.of(values())
                 .map(each -> "--" + each.name().toLowerCase(Locale.ROOT) + ": " + (isDark ? each.dark : each.light))

@@ -3,27 +3,25 @@ package dsim.reports.chart;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The legend of a drawing: symbols with their names, wrapped to the width of the drawing. */
+/// The legend of a drawing: symbols with their names, wrapped to the width of the drawing.
 final class Legend {
 
-    /** The maximum width of a symbol. */
+    /// The maximum width of a symbol.
     static final double SYMBOL = 26;
 
     private static final double ROW = 19;
 
     interface Symbol {
 
-        /**
-         * Draws a symbol.
-         *
-         * @param index the index of the name
-         * @param x the left edge of the symbol
-         * @param middle the y coordinate of its centre
-         */
+        /// Draws a symbol.
+        ///
+        /// @param index the index of the name
+        /// @param x the left edge of the symbol
+        /// @param middle the y coordinate of its centre
         void draw(int index, double x, double middle);
     }
 
-    /** The lines of each name. A name that is wider than the drawing has several, and a row of its own. */
+    /// The lines of each name. A name that is wider than the drawing has several, and a row of its own.
     private final List<List<String>> names;
 
     private final List<List<Integer>> rows = new ArrayList<>();

@@ -1,11 +1,9 @@
 package dsim.reports.chart;
 
-/**
- * The style of a series: colour, dash pattern and mark. Six styles are repeated cyclically.
- *
- * @param dash the dash pattern in the syntax of SVG; {@code none} for solid lines
- * @param outline the outline of a mark, centred at 0, 0, as an SVG path
- */
+/// The style of a series: colour, dash pattern and mark. Six styles are repeated cyclically.
+///
+/// @param dash the dash pattern in the syntax of SVG; `none` for solid lines
+/// @param outline the outline of a mark, centred at 0, 0, as an SVG path
 record Look(Colour colour, String dash, String outline) {
 
     private static final Colour[] COLOURS = {Colour.C0, Colour.C1, Colour.C2, Colour.C3, Colour.C4, Colour.C5};
@@ -21,13 +19,13 @@ record Look(Colour colour, String dash, String outline) {
         "m-3.4 -3.4l6.8 6.8m0 -6.8l-6.8 6.8",
     };
 
-    /** The style of the series with an index, from 0. */
+    /// The style of the series with an index, from 0.
     static Look of(int index) {
         int turn = Math.floorMod(index, OUTLINES.length);
         return new Look(COLOURS[turn], DASHES[turn], OUTLINES[turn]);
     }
 
-    /** This style in another colour. */
+    /// This style in another colour.
     Look in(Colour other) {
         return new Look(other, dash, outline);
     }
@@ -37,22 +35,22 @@ record Look(Colour colour, String dash, String outline) {
         return new Look(colour, DASHES[1], outline);
     }
 
-    /** Draws a line. */
+    /// Draws a line.
     void path(Svg svg, Pen pen, String path) {
         svg.element("path", "class", pen, "d", path, "stroke", colour, "stroke-dasharray", dash);
     }
 
-    /** Draws marks. For each, the path has a move to its position and the outline. */
+    /// Draws marks. For each, the path has a move to its position and the outline.
     void marks(Svg svg, String path) {
         svg.element("path", "class", Pen.MARK, "d", path, "stroke", colour);
     }
 
-    /** Draws whiskers as solid lines. */
+    /// Draws whiskers as solid lines.
     void whiskers(Svg svg, String path) {
         svg.element("path", "class", Pen.LINE, "d", path, "stroke", colour);
     }
 
-    /** Draws the head of an arrow, from the middle of its base to its tip. */
+    /// Draws the head of an arrow, from the middle of its base to its tip.
     void head(Svg svg, double baseX, double baseY, double x, double y) {
         double dx = (baseY - y) / 2.4;
         double dy = (x - baseX) / 2.4;
@@ -63,7 +61,7 @@ record Look(Colour colour, String dash, String outline) {
         svg.element("path", "d", path, "fill", colour, "fill-opacity", opacity);
     }
 
-    /** Fills a rectangle. */
+    /// Fills a rectangle.
     void area(Svg svg, double x, double y, double width, double height, double opacity) {
         area(svg, Svg.path("M", x, y, "h", width, "v", height, "h", -width, "z"), opacity);
     }

@@ -3,7 +3,7 @@ package dsim.reports.chart;
 import com.google.common.collect.ImmutableMap;
 import java.util.Locale;
 
-/** The strokes, fills and fonts of drawings. A page has a CSS class for each pen, and a file has attributes. */
+/// The strokes, fills and fonts of drawings. A page has a CSS class for each pen, and a file has attributes.
 enum Pen {
     TEXT("fill", Colour.INK),
     TITLE("fill", Colour.INK, "font-size", 15, "font-weight", "bold"),
@@ -22,10 +22,10 @@ enum Pen {
     ALIVE("fill", Colour.C0, "stroke", Colour.PAPER),
     DEAD("stroke", Colour.C1, "stroke-width", 3),
     REMOTE("fill", Colour.PAPER, "stroke", Colour.C2, "stroke-width", 2),
-    /** The patch of paper behind a label that lies on lines. */
+    /// The patch of paper behind a label that lies on lines.
     BACKING("fill", Colour.PAPER, "opacity", 0.75);
 
-    /** The values by the names of SVG's presentation attributes, which are also properties of CSS. */
+    /// The values by the names of SVG's presentation attributes, which are also properties of CSS.
     @SuppressWarnings("ImmutableEnumChecker") // colours, numbers and strings
     final ImmutableMap<String, Object> properties;
 
@@ -33,13 +33,13 @@ enum Pen {
         this.properties = ImmutableMap.copyOf(Svg.pairs(namesAndValues));
     }
 
-    /** The name of the pen's class on a page. */
+    /// The name of the pen's class on a page.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The rule of the pen in a page's style sheet. */
+    /// The rule of the pen in a page's style sheet.
     String css() {
         StringBuilder rule = new StringBuilder(".drawing ." + this + " {");
         properties.forEach((name, value) -> rule.append(" " + name + ": ")

@@ -4,13 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * A line through points from left to right. Points that are not needed are left out: the line passes them by at most a
- * third of a pixel.
- *
- * <p>Source: H. Imai, M. Iri, <i>Polygonal approximations of a curve</i>, 1988 (the cone of slopes that pass all points
- * left out).
- */
+/// A line through points from left to right. Points that are not needed are left out: the line passes them by at most a
+/// third of a pixel.
+///
+/// Source: H. Imai, M. Iri, _Polygonal approximations of a curve_, 1988 (the cone of slopes that pass all points left
+/// out).
 final class Polyline {
 
     private static final double TOLERANCE = 0.33;
@@ -19,7 +17,7 @@ final class Polyline {
 
     private final List<Point> points = new ArrayList<>();
 
-    /** The slopes from the last but one point that pass all points left out since. */
+    /// The slopes from the last but one point that pass all points left out since.
     private double leastSlope;
 
     private double mostSlope;
@@ -45,7 +43,7 @@ final class Polyline {
         return leastSlope <= slope && slope <= mostSlope;
     }
 
-    /** Infinite, or NaN, if the line is vertical: then all points are needed. */
+    /// Infinite, or NaN, if the line is vertical: then all points are needed.
     private static double slope(Point from, double x, double y) {
         return (y - from.y()) / (x - from.x());
     }
@@ -54,12 +52,12 @@ final class Polyline {
         return points.isEmpty();
     }
 
-    /** The line as an SVG path. */
+    /// The line as an SVG path.
     String path() {
         return path("M", points);
     }
 
-    /** A path along this line and back along another one. */
+    /// A path along this line and back along another one.
     String around(Polyline back) {
         return path() + path("L", back.points.reversed()) + "Z";
     }

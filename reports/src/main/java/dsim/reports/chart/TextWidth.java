@@ -4,16 +4,14 @@ import dsim.reports.wording.LineBreaks;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Estimates the width of text. Slightly too large, because the font of the reader is unknown. */
+/// Estimates the width of text. Slightly too large, because the font of the reader is unknown.
 final class TextWidth {
 
     private TextWidth() {}
 
-    /**
-     * The estimated width, in the unit of the font size.
-     *
-     * @param size the font size
-     */
+    /// The estimated width, in the unit of the font size.
+    ///
+    /// @param size the font size
     static double of(String words, double size) {
         double width = 0;
         for (int i = 0; i < words.length(); i++) {
@@ -33,12 +31,12 @@ final class TextWidth {
         return width * size;
     }
 
-    /** The width of the widest of the lines, in the usual font. */
+    /// The width of the widest of the lines, in the usual font.
     static double widest(List<String> lines) {
         return lines.stream().mapToDouble(line -> of(line, Svg.FONT)).max().orElse(0);
     }
 
-    /** Makes a text fit a width, by replacing its middle with an ellipsis. Names often differ only at their ends. */
+    /// Makes a text fit a width, by replacing its middle with an ellipsis. Names often differ only at their ends.
     static String shortened(String words, double size, double widthMax) {
         String shown = words;
         int[] letters = words.codePoints().toArray();
@@ -48,7 +46,7 @@ final class TextWidth {
         return shown;
     }
 
-    /** Wraps a text into lines of a maximum width. Longer words are not broken. */
+    /// Wraps a text into lines of a maximum width. Longer words are not broken.
     static List<String> wrap(String words, double size, double widthMax) {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();

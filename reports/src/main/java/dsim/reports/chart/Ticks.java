@@ -8,28 +8,26 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The range and the ticks of an axis. Linear axes have steps of 1, 2 or 5 times a power of ten; logarithmic axes have
- * ticks at powers of ten, and at 2 and 5 times these if there is space.
- *
- * @param isLog whether the axis is logarithmic
- * @param low the lower end of the axis
- * @param high the upper end of the axis, above low
- * @param labelled the ticks with labels
- * @param small the ticks without labels
- */
+/// The range and the ticks of an axis. Linear axes have steps of 1, 2 or 5 times a power of ten; logarithmic axes have
+/// ticks at powers of ten, and at 2 and 5 times these if there is space.
+///
+/// @param isLog whether the axis is logarithmic
+/// @param low the lower end of the axis
+/// @param high the upper end of the axis, above low
+/// @param labelled the ticks with labels
+/// @param small the ticks without labels
 record Ticks(boolean isLog, double low, double high, ImmutableList<Tick> labelled, ImmutableList<Double> small) {
 
     private static final int LABELS_MAX = 8;
 
-    /** The share of an axis that a label needs. */
+    /// The share of an axis that a label needs.
     private static final double LABEL_SHARE = 0.06;
 
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 
     record Tick(double value, String label) {}
 
-    /** The ticks for the values that the axis can show. */
+    /// The ticks for the values that the axis can show.
     static Ticks of(Axis axis, double... values) {
         double[] shown = Arrays.stream(values)
                 .filter(value -> isShown(axis.isLog(), value))
@@ -55,7 +53,7 @@ record Ticks(boolean isLog, double low, double high, ImmutableList<Tick> labelle
         return new Ticks(isLog, low, end, before, small);
     }
 
-    /** Adds a tick for a value that the axis was asked to hold. Its label replaces the labels that it would touch. */
+    /// Adds a tick for a value that the axis was asked to hold. Its label replaces the labels that it would touch.
     private Ticks with(double value) {
         List<Tick> ticks = new ArrayList<>(labelled);
         ticks.removeIf(tick -> StrictMath.abs(share(tick.value()) - share(value)) < LABEL_SHARE);
@@ -68,12 +66,12 @@ record Ticks(boolean isLog, double low, double high, ImmutableList<Tick> labelle
         return Double.isFinite(value) && (!isLog || value > 0);
     }
 
-    /** Whether the axis can show a value. */
+    /// Whether the axis can show a value.
     boolean shows(double value) {
         return isShown(isLog, value);
     }
 
-    /** The position of a value on the axis: 0 for the lower end, 1 for the upper end. */
+    /// The position of a value on the axis: 0 for the lower end, 1 for the upper end.
     double share(double value) {
         return isLog ? StrictMath.log(value / low) / StrictMath.log(high / low) : (value - low) / (high - low);
     }
@@ -104,7 +102,7 @@ record Ticks(boolean isLog, double low, double high, ImmutableList<Tick> labelle
                 ImmutableList.of());
     }
 
-    /** Rounds a value up to 1, 2 or 5 times a power of ten. */
+    /// Rounds a value up to 1, 2 or 5 times a power of ten.
     private static double roundStep(double least) {
         double power = StrictMath.pow(10, StrictMath.floor(StrictMath.log10(least)));
         for (double factor : new double[] {1, 2, 5}) {
@@ -145,7 +143,7 @@ record Ticks(boolean isLog, double low, double high, ImmutableList<Tick> labelle
         return new Ticks(true, low, high, labelled.build(), small.build());
     }
 
-    /** The ticks of a short logarithmic axis: 1, 2 and 5 times powers of ten, or linear steps if these are too few. */
+    /// The ticks of a short logarithmic axis: 1, 2 and 5 times powers of ten, or linear steps if these are too few.
     private static Ticks crowded(double low, double high) {
         List<Tick> ticks = new ArrayList<>();
         for (int power = (int) StrictMath.floor(StrictMath.log10(low)); ticks.size() < LABELS_MAX; power++) {

@@ -1,7 +1,5 @@
-/**
- * Draws charts, timelines and rings as SVG, for light and dark mode, with text alternatives. Equal values give equal
- * bytes.
- */
+/// Draws charts, timelines and rings as SVG, for light and dark mode, with text alternatives. Equal values give equal
+/// bytes.
 @NullMarked
 package dsim.reports.chart;
 

@@ -15,20 +15,20 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Chooses and names the figures of a report. */
+/// Chooses and names the figures of a report.
 public final class Figures {
 
-    /** The first lines of a figure's file, by which dsim recognizes its own files. */
+    /// The first lines of a figure's file, by which dsim recognizes its own files.
     public static final String FILE_START = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<!-- Drawn by dsim -->\n";
 
-    /** Larger graphs are not drawn. */
+    /// Larger graphs are not drawn.
     public static final int GRAPH_NODES_MAX = 350;
 
     private static final int NAME_MAX = 100;
 
     private Figures() {}
 
-    /** The sections that can be drawn. The first is the main figure. */
+    /// The sections that can be drawn. The first is the main figure.
     public static ImmutableList<Section> of(Document report) {
         return Stream.concat(report.presentation().mainFigures().stream(), report.sections().stream())
                 .filter(section -> section instanceof ArrowDiagram || isFigure(section))
@@ -36,7 +36,7 @@ public final class Figures {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Whether a page draws a section as a figure. */
+    /// Whether a page draws a section as a figure.
     public static boolean isFigure(Section section) {
         if (section instanceof Chart chart) {
             return !chart.title().isEmpty() && !hasOnePosition(chart);
@@ -48,10 +48,8 @@ public final class Figures {
         return section instanceof Timeline || section instanceof BoxDiagram;
     }
 
-    /**
-     * Whether the lines of a chart would be single points above one value of x. The report's tables show such numbers
-     * better.
-     */
+    /// Whether the lines of a chart would be single points above one value of x. The report's tables show such numbers
+    /// better.
     private static boolean hasOnePosition(Chart chart) {
         Set<Double> positions = new HashSet<>();
         chart.series().forEach(series -> series.x().forEach(positions::add));
@@ -61,7 +59,7 @@ public final class Figures {
                         .anyMatch(shape -> shape == Series.Shape.ESTIMATES || shape == Series.Shape.LINE);
     }
 
-    /** The title of a figure as a file name without an ending. It contains only ASCII, which every locale can write. */
+    /// The title of a figure as a file name without an ending. It contains only ASCII, which every locale can write.
     public static String name(Section figure) {
         String name = figure.title()
                 .toLowerCase(Locale.ROOT)

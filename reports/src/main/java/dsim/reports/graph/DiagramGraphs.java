@@ -10,22 +10,22 @@ import org.jgrapht.Graph;
 import org.jgrapht.graph.DefaultEdge;
 import org.jgrapht.graph.SimpleGraph;
 
-/** Converts a diagram to a graph whose vertices are the names of the nodes. */
+/// Converts a diagram to a graph whose vertices are the names of the nodes.
 public final class DiagramGraphs {
 
     private DiagramGraphs() {}
 
-    /** All nodes and links. */
+    /// All nodes and links.
     public static Graph<String, DefaultEdge> whole(GraphDiagram diagram) {
         return of(diagram, _ -> true);
     }
 
-    /** The graph without dead nodes and their links. */
+    /// The graph without dead nodes and their links.
     public static Graph<String, DefaultEdge> alive(GraphDiagram diagram) {
         return of(diagram, node -> node.state() != GraphDiagram.State.DEAD);
     }
 
-    /** The first graph among the sections of a report, without its dead nodes. */
+    /// The first graph among the sections of a report, without its dead nodes.
     public static Optional<Graph<String, DefaultEdge>> aliveIn(List<Section> sections) {
         return sections.stream()
                 .filter(GraphDiagram.class::isInstance)

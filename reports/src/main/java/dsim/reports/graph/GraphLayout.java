@@ -12,19 +12,15 @@ import org.jgrapht.alg.drawing.model.LayoutModel2D;
 import org.jgrapht.alg.drawing.model.MapLayoutModel2D;
 import org.jgrapht.alg.drawing.model.Point2D;
 
-/**
- * Places the vertices of a graph by the forces of Fruchterman and Reingold. They start on a circle, so no chance is
- * involved.
- */
+/// Places the vertices of a graph by the forces of Fruchterman and Reingold. They start on a circle, so no chance is
+/// involved.
 public final class GraphLayout {
 
     private static final int ITERATIONS = 150;
     private static final double SIDE = 1000;
 
-    /**
-     * The ideal length of a link, relative to its length if the nodes were spread evenly: short enough to keep the
-     * graph off the border.
-     */
+    /// The ideal length of a link, relative to its length if the nodes were spread evenly: short enough to keep the
+    /// graph off the border.
     private static final double LINK_LENGTH = 0.3;
 
     private GraphLayout() {}
@@ -46,7 +42,7 @@ public final class GraphLayout {
         return places.buildOrThrow();
     }
 
-    /** The places, stretched to fill an area. */
+    /// The places, stretched to fill an area.
     private static <V, E> ImmutableMap<V, Point2D> byForces(Graph<V, E> graph, Box2D area) {
         LayoutModel2D<V> model = new MapLayoutModel2D<>(Box2D.of(SIDE, SIDE));
         new CircularLayoutAlgorithm2D<V, E>(SIDE / 4).layout(graph, model);

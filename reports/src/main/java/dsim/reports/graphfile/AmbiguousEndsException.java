@@ -2,7 +2,7 @@ package dsim.reports.graphfile;
 
 import com.google.common.collect.ImmutableList;
 
-/** Thrown if the values of a table do not show which columns contain the two ends of its edges. */
+/// Thrown if the values of a table do not show which columns contain the two ends of its edges.
 public final class AmbiguousEndsException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
@@ -13,7 +13,7 @@ public final class AmbiguousEndsException extends IllegalArgumentException {
         this.choices = choices;
     }
 
-    /** The pairs of columns as values of {@code --column}, the likeliest first. */
+    /// The pairs of columns as values of `--column`, the likeliest first.
     public ImmutableList<String> choices() {
         return choices;
     }

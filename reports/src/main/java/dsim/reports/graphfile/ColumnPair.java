@@ -9,47 +9,43 @@ import com.google.common.primitives.Booleans;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/**
- * The signs that two columns are the ends of edges. Weights, rounds and ids also share values with numbered nodes. But
- * they usually cover another range, and they form as many loops and repeated edges as chance predicts, whereas a graph
- * has far fewer or far more.
- */
+/// The signs that two columns are the ends of edges. Weights, rounds and ids also share values with numbered nodes. But
+/// they usually cover another range, and they form as many loops and repeated edges as chance predicts, whereas a graph
+/// has far fewer or far more.
 final class ColumnPair {
     private static final int COMMON_MIN = 3;
 
-    /** The least share of all values of two columns of nodes that occur in both. */
+    /// The least share of all values of two columns of nodes that occur in both.
     private static final double COMMON_SHARE_MIN = 0.1;
 
-    /** Two columns cover the same range if this share of each column's numbers lies within the other column's range. */
+    /// Two columns cover the same range if this share of each column's numbers lies within the other column's range.
     private static final double SAME_RANGE = 0.7;
 
-    /** A count is unlikely if it differs by this factor from its expected value. */
+    /// A count is unlikely if it differs by this factor from its expected value.
     private static final double CHANCE_FACTOR = 4;
 
-    /** The weight of a strong sign. A weak sign weighs 1. */
+    /// The weight of a strong sign. A weak sign weighs 1.
     private static final int STRONG = 2;
 
-    /** The weight of a strong sign and a weak sign together. */
+    /// The weight of a strong sign and a weak sign together.
     private static final int PLAUSIBLE = 3;
 
-    /** Shared names outweigh all other signs, because only numbers are shared by chance. */
+    /// Shared names outweigh all other signs, because only numbers are shared by chance.
     private static final int SHARED_NAMES = 7;
 
-    /**
-     * A tree has about one node per edge. Columns with more values per row, like the starts and ends of contacts, form
-     * only fragments.
-     */
+    /// A tree has about one node per edge. Columns with more values per row, like the starts and ends of contacts, form
+    /// only fragments.
     private static final double NODES_PER_EDGE_MAX = 1.25;
 
     final ColumnValues left;
     final ColumnValues right;
 
-    /** The weight of the signs that these columns are the ends. */
+    /// The weight of the signs that these columns are the ends.
     final int evidence;
 
     private final Set<String> common;
 
-    /** The number of rows in which both cells are equal. */
+    /// The number of rows in which both cells are equal.
     private final long loops;
 
     ColumnPair(ColumnValues left, ColumnValues right) {
@@ -106,12 +102,12 @@ final class ColumnPair {
         return common.size() >= COMMON_MIN && common.size() >= COMMON_SHARE_MIN * distinct();
     }
 
-    /** Weights that share values with the nodes usually equal the node of their row now and then. */
+    /// Weights that share values with the nodes usually equal the node of their row now and then.
     boolean sharesValuesWithoutLoops() {
         return loops == 0 && sharesValues();
     }
 
-    /** Whether the columns may form a sparse graph of names, in which only a few nodes occur on both sides. */
+    /// Whether the columns may form a sparse graph of names, in which only a few nodes occur on both sides.
     boolean sharesRareNames() {
         return hasNames()
                 && !left.isAttribute()
@@ -130,21 +126,19 @@ final class ColumnPair {
         return sharesValues() && Math.min(left.shareInRangeOf(right), right.shareInRangeOf(left)) >= SAME_RANGE;
     }
 
-    /** Whether the values alone show that both columns contain the same nodes. */
+    /// Whether the values alone show that both columns contain the same nodes.
     boolean isConvincing() {
         return hasSameNodes() && isPlausible();
     }
 
-    /**
-     * Whether the columns could link the same nodes, however weak the signs are. Weights in the range of the nodes
-     * often form both loops and repeated edges.
-     */
+    /// Whether the columns could link the same nodes, however weak the signs are. Weights in the range of the nodes
+    /// often form both loops and repeated edges.
     boolean mayBeGraph() {
         boolean looksRandom = loops > 0 && equalPairs(left.beside(right)) > 0;
         return (mayBeTree() && !common.isEmpty()) || (hasSameNodes() && evidence > 0 && !looksRandom);
     }
 
-    /** Whether a column of weights could show the same signs. Loops count as a weak sign against a graph. */
+    /// Whether a column of weights could show the same signs. Loops count as a weak sign against a graph.
     boolean mayBeChance() {
         return evidence - (loops > 0 ? 1 : 0) < PLAUSIBLE;
     }
@@ -165,7 +159,7 @@ final class ColumnPair {
         return evidence > rival.evidence || (evidence == rival.evidence && loops == 0 && rival.loops > 0);
     }
 
-    /** Whether the shared values stand in their rows as chance would not put them. */
+    /// Whether the shared values stand in their rows as chance would not put them.
     private boolean sharesByDesign(Multiset<String> edges) {
         double equalCells = common.stream()
                 .mapToDouble(value -> (double) left.values.count(value) * right.values.count(value))
@@ -177,7 +171,7 @@ final class ColumnPair {
         return isOrdered() || listsBothDirections || isUnlikely((double) loops, loopsByChance);
     }
 
-    /** Whether the lower number is always in the same column, as in many lists of undirected edges. */
+    /// Whether the lower number is always in the same column, as in many lists of undirected edges.
     private boolean isOrdered() {
         return left.isNumeric()
                 && right.isNumeric()
@@ -194,12 +188,12 @@ final class ColumnPair {
         return Math.max(seen, byChance) >= CHANCE_FACTOR * (Math.min(seen, byChance) + 1);
     }
 
-    /** Whether both columns name the same thing in each row, so that no node would have more than two links. */
+    /// Whether both columns name the same thing in each row, so that no node would have more than two links.
     boolean isOneToOne() {
         return left.distinct() == right.distinct() && left.determines(right);
     }
 
-    /** Whether these columns only describe the nodes in two earlier columns, such as by their names. */
+    /// Whether these columns only describe the nodes in two earlier columns, such as by their names.
     boolean describes(ColumnPair ids) {
         return ids.left.index < left.index
                 && !ids.left.isKey()

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** One column of a table that may contain the nodes of a graph. */
+/// One column of a table that may contain the nodes of a graph.
 final class ColumnValues {
-    /** Seconds or milliseconds since 1970, a date, a time of day, or a duration. */
+    /// Seconds or milliseconds since 1970, a date, a time of day, or a duration.
     private static final Pattern TIME = Pattern.compile(
             "1\\d{9}(\\d{3}|\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d.*|\\d+/\\d\\d?/\\d+( .*)?|\\d\\d?:\\d\\d(:[\\d.]+)?|[\\d.]+ ?m?s");
 
@@ -20,10 +20,10 @@ final class ColumnValues {
     private static final Pattern ATTRIBUTE = Pattern.compile(
             "(weight|value|cost|count|amount|score|rating|capacity|distance|length|latency|delay|rtt|duration|age|sent|received|time|timestamp|date|year|round)s?");
 
-    /** A column with at most so many different values may contain labels or ratings. */
+    /// A column with at most so many different values may contain labels or ratings.
     static final int LABELS_MAX = 10;
 
-    /** Hubs make equal cells at least so many times more frequent than they are among the rolls of a die. */
+    /// Hubs make equal cells at least so many times more frequent than they are among the rolls of a die.
     private static final double HUBS_FACTOR = 1.5;
 
     final int index;
@@ -31,7 +31,7 @@ final class ColumnValues {
     final List<String> cells;
     final ImmutableMultiset<String> values;
 
-    /** The different values in rising order; empty unless all values are numbers. */
+    /// The different values in rising order; empty unless all values are numbers.
     private final double[] numbers;
 
     ColumnValues(int index, String name, List<TableRow> rows) {
@@ -53,7 +53,7 @@ final class ColumnValues {
         return values.elementSet().size();
     }
 
-    /** The value of a numeric column in a row; NaN if the value is missing. */
+    /// The value of a numeric column in a row; NaN if the value is missing.
     double numberIn(int row) {
         return Cells.isMissing(cells.get(row)) ? Double.NaN : Double.parseDouble(cells.get(row));
     }
@@ -62,12 +62,12 @@ final class ColumnValues {
         return numbers.length > 0;
     }
 
-    /** Whether each value occurs once, like the ids of edges or the children in a tree. */
+    /// Whether each value occurs once, like the ids of edges or the children in a tree.
     boolean isKey() {
         return distinct() == cells.size();
     }
 
-    /** Whether the title and the values suggest that the column numbers the rows. */
+    /// Whether the title and the values suggest that the column numbers the rows.
     boolean isRowId() {
         return isKey() && Cells.key(name).matches(".*(id|index|nr|no|number)");
     }
@@ -76,28 +76,28 @@ final class ColumnValues {
         return Cells.key(name).startsWith("parent");
     }
 
-    /** Whether the numbers never fall, like times or rounds. */
+    /// Whether the numbers never fall, like times or rounds.
     boolean isSorted() {
         return isNumeric() && IntStream.range(1, cells.size()).allMatch(row -> numberIn(row - 1) <= numberIn(row));
     }
 
-    /** Whether some values are far more frequent than others. */
+    /// Whether some values are far more frequent than others.
     boolean hasHubs() {
         return equalPairs(values) > HUBS_FACTOR * pairsAmong(cells.size()) / distinct();
     }
 
-    /** The different rows of this column and another one, with their counts. */
+    /// The different rows of this column and another one, with their counts.
     Multiset<String> beside(ColumnValues other) {
         return Streams.zip(cells.stream(), other.cells.stream(), (cell, next) -> cell + "\n" + next)
                 .collect(ImmutableMultiset.toImmutableMultiset());
     }
 
-    /** Whether each value always stands beside the same value of another column, like an id beside its name. */
+    /// Whether each value always stands beside the same value of another column, like an id beside its name.
     boolean determines(ColumnValues other) {
         return distinct() >= other.distinct() && beside(other).elementSet().size() == distinct();
     }
 
-    /** The number of ways to choose two equal values. */
+    /// The number of ways to choose two equal values.
     static double equalPairs(Multiset<?> values) {
         return values.entrySet().stream()
                 .mapToDouble(value -> pairsAmong(value.getCount()))
@@ -112,7 +112,7 @@ final class ColumnValues {
         return ATTRIBUTE.matcher(Cells.key(name)).matches();
     }
 
-    /** Whether the column describes the edges: by its name, or because it contains times or fractions. */
+    /// Whether the column describes the edges: by its name, or because it contains times or fractions.
     boolean isAttribute() {
         return namesAttribute(name)
                 || values.elementSet().stream()
@@ -121,7 +121,7 @@ final class ColumnValues {
                         .anyMatch(cell -> FRACTION.matcher(cell).matches());
     }
 
-    /** The share of this column's different numbers that lie within the range of another column; 1 for names. */
+    /// The share of this column's different numbers that lie within the range of another column; 1 for names.
     double shareInRangeOf(ColumnValues other) {
         if (!isNumeric() || !other.isNumeric()) {
             return 1;

@@ -5,24 +5,19 @@ import dsim.reports.table.Cells;
 import dsim.reports.table.TableException;
 import dsim.reports.table.TableRow;
 
-/**
- * The first line of an edge list that may have the numbers of nodes and edges: {@code 5 4}, or {@code 5 5 4} as for a
- * matrix.
- */
+/// The first line of an edge list that may have the numbers of nodes and edges: `5 4`, or `5 5 4` as for a matrix.
 record CountsLine(TableRow row) {
 
-    /** Whether the line has that form. */
+    /// Whether the line has that form.
     boolean isPossible() {
         return (row.width() == 2 || (row.width() == 3 && row.cell(0).equals(row.cell(1))))
                 && row.cells().stream().limit(row.width()).allMatch(Lines::isWhole);
     }
 
-    /**
-     * Whether the line has the counts of the rows below it.
-     *
-     * @param nodesBelow the number of nodes in these rows
-     * @throws TableException if it may as well be an edge
-     */
+    /// Whether the line has the counts of the rows below it.
+    ///
+    /// @param nodesBelow the number of nodes in these rows
+    /// @throws TableException if it may as well be an edge
     boolean counts(Iterable<TableRow> below, int nodesBelow) {
         long nodes = Long.parseLong(row.cell(0));
         long edges = Long.parseLong(row.cell(row.width() - 1));

@@ -7,12 +7,12 @@ import java.util.stream.Collectors;
 import org.jgrapht.nio.ImportException;
 import org.jgrapht.nio.dimacs.DIMACSEventDrivenImporter;
 
-/** Reads DIMACS with JGraphT's importer. */
+/// Reads DIMACS with JGraphT's importer.
 final class Dimacs {
 
     private Dimacs() {}
 
-    /** The importer skips indented lines, and the edges without a letter that the PACE challenges have. */
+    /// The importer skips indented lines, and the edges without a letter that the PACE challenges have.
     static void read(String text, DegreeCounter graph) {
         String plain = text.lines().map(line -> plainLine(line.strip()) + "\n").collect(Collectors.joining());
         graph.directed(plain.contains("\na "));
@@ -30,7 +30,7 @@ final class Dimacs {
         refuseCutFile(text, graph.edges());
     }
 
-    /** Makes an empty line a comment, and a bare pair of numbers an edge. */
+    /// Makes an empty line a comment, and a bare pair of numbers an edge.
     private static String plainLine(String line) {
         if (line.isEmpty() || line.startsWith("c")) {
             return "c";
@@ -38,7 +38,7 @@ final class Dimacs {
         return Character.isDigit(line.charAt(0)) ? "e " + line : line;
     }
 
-    /** Some published files count each edge twice. */
+    /// Some published files count each edge twice.
     private static void refuseCutFile(String text, long found) {
         Lines.all(text).filter(line -> line.cell(0).equals("p")).findFirst().ifPresent(size -> {
             long declared = Lines.isWhole(size.cell(3)) ? Long.parseLong(size.cell(3)) : 0;

@@ -3,7 +3,7 @@ package dsim.reports.graphfile;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the first graph of a file in Graphviz's language DOT. Attributes and ports are skipped. */
+/// Reads the first graph of a file in Graphviz's language DOT. Attributes and ports are skipped.
 final class Dot {
 
     private static final int DEPTH_MAX = 500;
@@ -11,7 +11,7 @@ final class Dot {
     private final DotTokens tokens;
     private final DegreeCounter graph;
 
-    /** The numbers of the nodes that the current statement of the graph has named so far, also in its subgraphs. */
+    /// The numbers of the nodes that the current statement of the graph has named so far, also in its subgraphs.
     private final List<Integer> named = new ArrayList<>();
 
     private Dot(String text, DegreeCounter graph) {
@@ -37,9 +37,7 @@ final class Dot {
         }
     }
 
-    /**
-     * Other text may follow the graph. But edges and a closing brace show that a stray brace has ended it too early.
-     */
+    /// Other text may follow the graph. But edges and a closing brace show that a stray brace has ended it too early.
     private void refuseEarlyEnd() {
         IllegalArgumentException error = tokens.error();
         boolean hasEdge = false;
@@ -54,10 +52,8 @@ final class Dot {
         }
     }
 
-    /**
-     * Reads an optional name, and statements in braces. Commas may separate them, as in {@code {b, c}}, but not beside
-     * edges: {@code a -- b, c} would lose the edge to c.
-     */
+    /// Reads an optional name, and statements in braces. Commas may separate them, as in `{b, c}`, but not beside
+    /// edges: `a -- b, c` would lose the edge to c.
     private void readBlock(int depth) {
         if (depth > DEPTH_MAX) {
             throw new IllegalArgumentException("invalid DOT: its brackets are nested too deeply");
@@ -82,7 +78,7 @@ final class Dot {
         }
     }
 
-    /** Reads a statement, and says whether it was an edge. */
+    /// Reads a statement, and says whether it was an edge.
     private boolean readStatement(int depth) {
         if (tokens.skip("graph") || tokens.skip("node") || tokens.skip("edge")) {
             if (!tokens.is("[")) {
@@ -105,9 +101,7 @@ final class Dot {
         return readEdges(sources, depth);
     }
 
-    /**
-     * Reads the rest of a statement whose first nodes begin at an index of {@link #named}. Says whether it had edges.
-     */
+    /// Reads the rest of a statement whose first nodes begin at an index of [#named]. Says whether it had edges.
     private boolean readEdges(int first, int depth) {
         int sources = first;
         boolean isEdge = false;
@@ -139,7 +133,7 @@ final class Dot {
         readBlock(depth + 1);
     }
 
-    /** Adds a node whose name has just been read, and skips its port. */
+    /// Adds a node whose name has just been read, and skips its port.
     private void addNode(String name) {
         named.add(graph.node(name));
         while (tokens.skip(":")) {

@@ -4,17 +4,17 @@ import com.google.common.base.Ascii;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Steps through the names, keywords and signs of a DOT file, and skips its comments. */
+/// Steps through the names, keywords and signs of a DOT file, and skips its comments.
 final class DotTokens {
 
-    /** Graphviz would split {@code peer-1} and igraph's {@code 1e+22} at the sign, which no writer means. */
+    /// Graphviz would split `peer-1` and igraph's `1e+22` at the sign, which no writer means.
     private static final String BARE = "-?[\\w.\\P{ASCII}]++(?:[-+][\\w.\\P{ASCII}]++)*+";
 
     private static final String STRING = "\"(?:[^\"\\\\]++|\\\\(?s:.))*+\"";
     private static final String HTML = "<(?:[^<>]++|<[^<>]*+>)*+>";
     private static final Pattern PLUS = Pattern.compile("\"\\s*+\\+\\s*+\"");
 
-    /** The first group is a word, the second a string or HTML, and the third a sign. */
+    /// The first group is a word, the second a string or HTML, and the third a sign.
     private static final Pattern TOKEN = Pattern.compile("\\s*+(?:(?://.*+|#.*+|/\\*(?s:.*?)\\*/)\\s*+)*+"
             + "(?:(" + BARE + ")|(" + STRING + "(?:\\s*+\\+\\s*+" + STRING + ")*+|" + HTML
             + ")|(--|->|(?s:.)|\\z))");
@@ -34,7 +34,7 @@ final class DotTokens {
         advance();
     }
 
-    /** Steps over the current token, which must not be the end of the file. */
+    /// Steps over the current token, which must not be the end of the file.
     void advance() {
         if (!matcher.find()) {
             throw new AssertionError("advanced past the end");
@@ -46,12 +46,12 @@ final class DotTokens {
         token = matcher.group(kind);
     }
 
-    /** Whether the current token is a given sign or keyword. */
+    /// Whether the current token is a given sign or keyword.
     boolean is(String signOrKeyword) {
         return token.length() == signOrKeyword.length() && Ascii.equalsIgnoreCase(token, signOrKeyword);
     }
 
-    /** Steps over the current token if it is a given sign or keyword, and says whether it was. */
+    /// Steps over the current token if it is a given sign or keyword, and says whether it was.
     boolean skip(String signOrKeyword) {
         boolean isThere = is(signOrKeyword);
         if (isThere) {
@@ -60,7 +60,7 @@ final class DotTokens {
         return isThere;
     }
 
-    /** Steps over a sign or keyword that must come next. */
+    /// Steps over a sign or keyword that must come next.
     void expect(String signOrKeyword) {
         if (!skip(signOrKeyword)) {
             throw error();
@@ -71,7 +71,7 @@ final class DotTokens {
         return token.isEmpty();
     }
 
-    /** Steps over the current token if it is the sign of an edge, and says whether it was. */
+    /// Steps over the current token if it is the sign of an edge, and says whether it was.
     boolean skipEdge() {
         return skip("--") || skip("->");
     }
@@ -80,7 +80,7 @@ final class DotTokens {
         return kind != SIGN;
     }
 
-    /** Steps over a name that must come next, and returns it without quotes. */
+    /// Steps over a name that must come next, and returns it without quotes.
     String name() {
         if (!isName()) {
             throw error();
@@ -94,7 +94,7 @@ final class DotTokens {
         return name;
     }
 
-    /** The error that the current token does not belong here. */
+    /// The error that the current token does not belong here.
     IllegalArgumentException error() {
         return Lines.syntaxError("DOT", text, matcher.start(kind));
     }

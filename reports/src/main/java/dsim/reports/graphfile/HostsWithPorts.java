@@ -8,24 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Makes one name of a host and the port after it, as in {@code localhost 6001} or {@code ['127.0.0.1', 6001]}. */
+/// Makes one name of a host and the port after it, as in `localhost 6001` or `['127.0.0.1', 6001]`.
 final class HostsWithPorts {
 
-    /** An IPv4 address, {@code localhost} or a domain name. Java prints a slash before an address. */
+    /// An IPv4 address, `localhost` or a domain name. Java prints a slash before an address.
     private static final Pattern HOST =
             Pattern.compile("([\\w.-]*+/)?(localhost|[0-9]++(\\.[0-9]++){3}|[A-Za-z][\\w-]*+(\\.[A-Za-z][\\w-]*+)++)");
 
-    /** A smaller number may be a node, a degree or a weight. */
+    /// A smaller number may be a node, a degree or a weight.
     private static final Range<Integer> PORTS = Range.closed(1024, 65535);
 
     private static final ImmutableSet<String> THIS_MACHINE = ImmutableSet.of("localhost", "127.0.0.1", "0.0.0.0");
 
     private HostsWithPorts() {}
 
-    /**
-     * The values with {@code host:port} in the place of each host and its port. Further ports belong to the same host.
-     * The values of a dictionary describe its keys, so they are ports only after a name of this machine.
-     */
+    /// The values with `host:port` in the place of each host and its port. Further ports belong to the same host. The
+    /// values of a dictionary describe its keys, so they are ports only after a name of this machine.
     static List<PythonValue> joined(List<PythonValue> values) {
         List<PythonValue> joined = new ArrayList<>();
         String host = "";
@@ -58,7 +56,7 @@ final class HostsWithPorts {
         return THIS_MACHINE.contains(pair.items().getFirst().word()) ? withJoinedItems(pair) : pair;
     }
 
-    /** Whether a port follows the value at an index, perhaps after the word "port". */
+    /// Whether a port follows the value at an index, perhaps after the word "port".
     private static boolean isBeforePort(List<PythonValue> values, int index) {
         int next = index + 1 < values.size() && isWordPort(values.get(index + 1)) ? index + 2 : index + 1;
         return next < values.size() && isPort(values.get(next));

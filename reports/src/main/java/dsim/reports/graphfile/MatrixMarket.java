@@ -5,11 +5,9 @@ import dsim.reports.table.TableException;
 import dsim.reports.table.TableRow;
 import java.util.Iterator;
 
-/**
- * Reads a sparse matrix in the Matrix Market format: a banner, a line with the numbers of rows, columns and entries,
- * and a line for each entry. The rows and columns of a matrix that is not square are the two sides of a bipartite
- * graph.
- */
+/// Reads a sparse matrix in the Matrix Market format: a banner, a line with the numbers of rows, columns and entries,
+/// and a line for each entry. The rows and columns of a matrix that is not square are the two sides of a bipartite
+/// graph.
 final class MatrixMarket {
 
     private MatrixMarket() {}

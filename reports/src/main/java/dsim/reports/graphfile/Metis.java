@@ -9,11 +9,9 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/**
- * Reads a graph of METIS. The first line is {@code NODES EDGES [FLAGS [WEIGHTS]]}, and each further line lists the
- * neighbours of one node. The three digits of the flags say whether a line begins with the size of its node, whether
- * its weights follow, and whether each neighbour has a weight.
- */
+/// Reads a graph of METIS. The first line is `NODES EDGES [FLAGS [WEIGHTS]]`, and each further line lists the
+/// neighbours of one node. The three digits of the flags say whether a line begins with the size of its node, whether
+/// its weights follow, and whether each neighbour has a weight.
 final class Metis {
 
     private static final String FLAGGED = "[1-9][0-9]* [1-9][0-9]* 0[01][01]( [0-9]+)?";
@@ -22,10 +20,8 @@ final class Metis {
 
     private Metis() {}
 
-    /**
-     * Whether a text is such a graph. The format has no mark, so the text must have exactly what its first line
-     * declares.
-     */
+    /// Whether a text is such a graph. The format has no mark, so the text must have exactly what its first line
+    /// declares.
     static boolean matches(String text) {
         try {
             read(text, new DegreeCounter());
@@ -35,10 +31,8 @@ final class Metis {
         }
     }
 
-    /**
-     * Whether a text begins as such a graph, although it may be cut or damaged. Either its flags have a leading zero,
-     * or nearly every neighbour that is an earlier node has listed the later node too, which other numbers hardly do.
-     */
+    /// Whether a text begins as such a graph, although it may be cut or damaged. Either its flags have a leading zero,
+    /// or nearly every neighbour that is an earlier node has listed the later node too, which other numbers hardly do.
     static boolean resembles(String text) {
         if (lines(text).limit(1).anyMatch(row -> String.join(" ", row.cells()).matches(FLAGGED))) {
             return true;
@@ -69,12 +63,10 @@ final class Metis {
         return Lines.all(text).dropWhile(row -> row.width() == 0);
     }
 
-    /**
-     * The first line.
-     *
-     * @param first the column of the first neighbour in the other lines
-     * @param step the number of columns for each neighbour
-     */
+    /// The first line.
+    ///
+    /// @param first the column of the first neighbour in the other lines
+    /// @param step the number of columns for each neighbour
     private record Header(int line, long nodes, long edges, long first, long step) {
 
         static Header of(Iterator<TableRow> lines) {

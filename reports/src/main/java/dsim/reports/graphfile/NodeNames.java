@@ -11,17 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * The names of a graph's first nodes, which show whether other parts of a log's lines have become nodes. Names that
- * merely differ, such as a seed {@code s1} among peers {@code p3}, are no sign of that.
- */
+/// The names of a graph's first nodes, which show whether other parts of a log's lines have become nodes. Names that
+/// merely differ, such as a seed `s1` among peers `p3`, are no sign of that.
 final class NodeNames {
 
     private static final int NAMES_MAX = 2000;
     private static final CharMatcher DIGITS = CharMatcher.inRange('0', '9');
     private static final CharMatcher AFTER_LABEL = CharMatcher.anyOf(" :/");
 
-    /** Text such as {@code id=7}, {@code from:7}, {@code [main]} or a time of day, but no URL with a query. */
+    /// Text such as `id=7`, `from:7`, `[main]` or a time of day, but no URL with a query.
     private static final Pattern LOG_TEXT = Pattern.compile(
             "^[^?]*=|^(?i:from|src|source):|^[\\[(]\\w++[\\])]$|(^|[\\sT\\[])\\d\\d:\\d\\d:\\d\\d(?![:\\w])");
 
@@ -34,14 +32,14 @@ final class NodeNames {
         }
     }
 
-    /** Notes a name that begins a list of neighbours. A node begins one list, but a word of a log begins many. */
+    /// Notes a name that begins a list of neighbours. A node begins one list, but a word of a log begins many.
     void addOwnerOfList(String name) {
         if (names.contains(name)) {
             owners.add(name);
         }
     }
 
-    /** A warning if a name seems to be other text, and more than a tenth of the nodes are numbered in another way. */
+    /// A warning if a name seems to be other text, and more than a tenth of the nodes are numbered in another way.
     Optional<String> doubt() {
         List<String> usualNames = Multimaps.index(names, NodeNames::shape).asMap().values().stream()
                 .filter(alike -> alike.size() > Math.max(2, names.size() / 10))
@@ -59,7 +57,7 @@ final class NodeNames {
         return Optional.empty();
     }
 
-    /** Whether a name is text of a log, or another node's name with a label or a full stop, as in {@code Peer 7}. */
+    /// Whether a name is text of a log, or another node's name with a label or a full stop, as in `Peer 7`.
     private boolean isOdd(String name) {
         int label = AFTER_LABEL.indexIn(name);
         return LOG_TEXT.matcher(name).find()

@@ -8,10 +8,8 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 
-/**
- * Reads a network of Pajek: {@code *Vertices}, then sections of edges or arcs as pairs, lists or a matrix. Of a
- * project, it reads the first network.
- */
+/// Reads a network of Pajek: `*Vertices`, then sections of edges or arcs as pairs, lists or a matrix. Of a project, it
+/// reads the first network.
 final class Pajek {
 
     private static final String OTHER_PARTS = "partition|vector|permutation|cluster|hierarchy";
@@ -23,9 +21,7 @@ final class Pajek {
     private boolean hasVertices;
     private boolean hasArcs;
 
-    /**
-     * The size of the first side of a two-mode network, whose matrix has the second side as its columns; otherwise 0.
-     */
+    /// The size of the first side of a two-mode network, whose matrix has the second side as its columns; otherwise 0.
     private long firstSide;
 
     private long matrixRow;
@@ -98,7 +94,7 @@ final class Pajek {
         }
     }
 
-    /** In a network with several relations, a line may begin with the number of its relation, as in {@code 2: 1 3}. */
+    /// In a network with several relations, a line may begin with the number of its relation, as in `2: 1 3`.
     private static TableRow withoutRelation(TableRow line) {
         String first = line.cell(0);
         return first.endsWith(":") && Lines.isWhole(first.substring(0, first.length() - 1))
@@ -106,7 +102,7 @@ final class Pajek {
                 : line;
     }
 
-    /** A vertex by its number, or by its label as some programs write it. */
+    /// A vertex by its number, or by its label as some programs write it.
     private long vertex(TableRow line, int column) {
         String word = line.cell(column);
         Long labelled = word.isEmpty() || Lines.isWhole(word) ? null : labels.get(word);

@@ -3,15 +3,13 @@ package dsim.reports.graphfile;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * A value as Python prints it.
- *
- * @param word a number, or a string without its quotes; empty for a collection
- * @param items the items of a collection. The items of a dictionary are tuples of a key and its value.
- */
+/// A value as Python prints it.
+///
+/// @param word a number, or a string without its quotes; empty for a collection
+/// @param items the items of a collection. The items of a dictionary are tuples of a key and its value.
 record PythonValue(Kind kind, String word, List<PythonValue> items) {
 
-    /** A set counts as a list. */
+    /// A set counts as a list.
     enum Kind {
         WORD,
         TUPLE,
@@ -31,12 +29,12 @@ record PythonValue(Kind kind, String word, List<PythonValue> items) {
         return kind == Kind.WORD;
     }
 
-    /** The number of words in this value, at any depth. */
+    /// The number of words in this value, at any depth.
     int words() {
         return isWord() ? 1 : items.stream().mapToInt(PythonValue::words).sum();
     }
 
-    /** The value as the name of a node. An address becomes {@code host:port}. */
+    /// The value as the name of a node. An address becomes `host:port`.
     String name() {
         return isWord() ? word : items.stream().map(PythonValue::name).collect(Collectors.joining(":"));
     }

@@ -8,10 +8,8 @@ import dsim.reports.table.TableRow;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * Reads Cytoscape's simple interaction format. A line has a node alone, or a node, a relation and the nodes that it
- * leads to. In a file with tabs, names may contain spaces.
- */
+/// Reads Cytoscape's simple interaction format. A line has a node alone, or a node, a relation and the nodes that it
+/// leads to. In a file with tabs, names may contain spaces.
 final class Sif {
 
     private Sif() {}
@@ -27,7 +25,7 @@ final class Sif {
         });
     }
 
-    /** Whether a column has a few words that are no nodes, between two columns that may both have nodes. */
+    /// Whether a column has a few words that are no nodes, between two columns that may both have nodes.
     static boolean mayBeRelation(List<TableRow> rows, int column) {
         List<TableRow> triples =
                 rows.stream().filter(row -> row.width() > column + 1).toList();

@@ -14,24 +14,22 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/**
- * Shows a value whose parts are named by numbers as rows of bars: counts of integers as a histogram, all others as a
- * curve.
- */
+/// Shows a value whose parts are named by numbers as rows of bars: counts of integers as a histogram, all others as a
+/// curve.
 final class BarText {
 
     private static final int ROWS = 12;
     private static final int BAR_MAX = 30;
     private static final int NUMBER_WIDTH = 12;
 
-    /** Bins double in width if the range is this many times the mean distance from the smallest value. */
+    /// Bins double in width if the range is this many times the mean distance from the smallest value.
     private static final int LONG_TAIL = 6;
 
     private record Row(String label, Value.Quantity number) {}
 
     private BarText() {}
 
-    /** The lines, with bars that are short enough for a width; none for other values. */
+    /// The lines, with bars that are short enough for a width; none for other values.
     static ImmutableList<String> of(Value value, int width) {
         if (!(value instanceof Value.Total total)
                 || total.parts().isEmpty()
@@ -73,7 +71,7 @@ final class BarText {
         return counts.values().stream().mapToDouble(Double::doubleValue).sum();
     }
 
-    /** Evenly spaced points, among them the last. */
+    /// Evenly spaced points, among them the last.
     private static List<Row> points(Value.Total total) {
         ImmutableList<Map.Entry<String, Value.Quantity>> points =
                 total.parts().entrySet().asList();

@@ -18,11 +18,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/**
- * Prints the data of a document as CSV (RFC 4180): a header line, numbers with full precision, lines terminated by CR
- * LF. Each part of a total has its own column. For a document without data, all tables are printed, separated by empty
- * lines.
- */
+/// Prints the data of a document as CSV (RFC 4180): a header line, numbers with full precision, lines terminated by CR
+/// LF. Each part of a total has its own column. For a document without data, all tables are printed, separated by empty
+/// lines.
 public final class CsvPrinter {
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]+(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
@@ -30,7 +28,7 @@ public final class CsvPrinter {
 
     private CsvPrinter() {}
 
-    /** Passes the content of the CSV file on, line by line. */
+    /// Passes the content of the CSV file on, line by line.
     public static void print(Document document, Consumer<String> lines) {
         String separator = "";
         for (Section section : document.data().<List<Section>>map(List::of).orElse(document.sections())) {
@@ -73,7 +71,7 @@ public final class CsvPrinter {
         lines.accept(text.toString());
     }
 
-    /** The names and units of the parts of the totals in each column. */
+    /// The names and units of the parts of the totals in each column.
     private static List<Map<String, String>> parts(Table table) {
         List<Map<String, String>> parts = new ArrayList<>();
         table.columns().forEach(_ -> parts.add(new TreeMap<>()));
@@ -88,7 +86,7 @@ public final class CsvPrinter {
         return parts;
     }
 
-    /** Spreadsheets take a cell after an apostrophe as text. Some of them split lines at semicolons. */
+    /// Spreadsheets take a cell after an apostrophe as text. Some of them split lines at semicolons.
     private static String withoutFormula(String text) {
         return NUMBER.matcher(text).matches() ? text : FORMULA.matcher(text).replaceAll("$1'");
     }

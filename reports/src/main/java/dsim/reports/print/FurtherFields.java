@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Merges the {@link Value.Fields} of a document into its JSON object. */
+/// Merges the [Value.Fields] of a document into its JSON object.
 final class FurtherFields {
 
     private FurtherFields() {}

@@ -8,17 +8,14 @@ import dsim.document.Table;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The first and last lines of a document, which the text and the HTML page share. */
+/// The first and last lines of a document, which the text and the HTML page share.
 final class Headline {
 
     private static final String CHANGED = "changed";
 
     private Headline() {}
 
-    /**
-     * The line below the title: the fact with the label {@code question}, or the fact {@code changed}, which takes its
-     * place.
-     */
+    /// The line below the title: the fact with the label `question`, or the fact `changed`, which takes its place.
     static Optional<String> question(Document document) {
         return facts(document)
                 .filter(Headline::isQuestion)
@@ -26,7 +23,7 @@ final class Headline {
                 .findFirst();
     }
 
-    /** The verdict as people read it. */
+    /// The verdict as people read it.
     static String verdict(Document document) {
         return document.presentation()
                 .verdictWords()
@@ -44,7 +41,7 @@ final class Headline {
                 || (fact.key().isEmpty() && fact.label().equals(CHANGED));
     }
 
-    /** Whether the document has passed only because its table {@code checks} is empty. People get no verdict then. */
+    /// Whether the document has passed only because its table `checks` is empty. People get no verdict then.
     static boolean hasNoChecks(Document document) {
         return document.status() == Status.PASS
                 && document.sections().stream()
@@ -53,7 +50,7 @@ final class Headline {
                                 && table.rows().isEmpty());
     }
 
-    /** Whether a section is the trail of a failure. */
+    /// Whether a section is the trail of a failure.
     static boolean isTrail(Section section) {
         return section.key().equals("story");
     }

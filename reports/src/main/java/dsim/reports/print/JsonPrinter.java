@@ -31,23 +31,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Prints a document as a JSON object. Numbers have full precision. */
+/// Prints a document as a JSON object. Numbers have full precision.
 public final class JsonPrinter {
 
     private static final String INDENT = "  ";
     private static final int PIECE_LENGTH = 1 << 16;
 
-    /** The limit up to which a double represents every integer. */
+    /// The limit up to which a double represents every integer.
     private static final double WHOLE_MAX = 1L << 53;
 
     private JsonPrinter() {}
 
-    /** The document as JSON in several lines. */
+    /// The document as JSON in several lines.
     public static String print(Document document) {
         return print(object(document));
     }
 
-    /** Passes the JSON of a document on in pieces, so that a large table is never in memory as a whole. */
+    /// Passes the JSON of a document on in pieces, so that a large table is never in memory as a whole.
     public static void print(Document document, Consumer<String> pieces) {
         StringBuilder json = new StringBuilder();
         print(object(document), "\n", INDENT, json, () -> {
@@ -59,11 +59,9 @@ public final class JsonPrinter {
         pieces.accept(json.append('\n').toString());
     }
 
-    /**
-     * The document as maps, lists, strings, numbers and booleans; an empty {@link Optional} represents null. Each
-     * section is a member with its key as name. A section never replaces the document's title, verdict or summary: a
-     * table with the key {@code verdict} becomes the member {@code verdictSection}.
-     */
+    /// The document as maps, lists, strings, numbers and booleans; an empty [Optional] represents null. Each section is
+    /// a member with its key as name. A section never replaces the document's title, verdict or summary: a table with
+    /// the key `verdict` becomes the member `verdictSection`.
     public static ImmutableMap<String, Object> object(Document document) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("title", document.title());
@@ -170,7 +168,7 @@ public final class JsonPrinter {
         return members;
     }
 
-    /** A series, with the members that its shape needs. */
+    /// A series, with the members that its shape needs.
     private static Map<String, Object> series(Series series) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("name", series.name());
@@ -221,7 +219,7 @@ public final class JsonPrinter {
         };
     }
 
-    /** A number, without a decimal point if it is an integer; null for NaN and infinity. */
+    /// A number, without a decimal point if it is an integer; null for NaN and infinity.
     private static Object number(double number) {
         if (!Double.isFinite(number)) {
             return Optional.empty();
@@ -231,21 +229,21 @@ public final class JsonPrinter {
                 : (Object) number;
     }
 
-    /** Maps, lists, strings, numbers and booleans as JSON in several lines, terminated by a line end. */
+    /// Maps, lists, strings, numbers and booleans as JSON in several lines, terminated by a line end.
     public static String print(Object value) {
         StringBuilder json = new StringBuilder();
         print(value, "\n", INDENT, json, () -> {});
         return json.append('\n').toString();
     }
 
-    /** Prints a value as JSON, in one line without a line end. */
+    /// Prints a value as JSON, in one line without a line end.
     public static String line(Object value) {
         StringBuilder json = new StringBuilder();
         print(value, "", "", json, () -> {});
         return json.toString();
     }
 
-    /** Appends a value. Lists without maps are printed on one line. */
+    /// Appends a value. Lists without maps are printed on one line.
     private static void print(Object value, String lineEnd, String indent, StringBuilder json, Runnable afterItem) {
         if (value instanceof Map<?, ?> map) {
             String inner = lineEnd + indent;
@@ -283,7 +281,7 @@ public final class JsonPrinter {
         }
     }
 
-    /** A quoted string that is valid in JSON and in YAML. */
+    /// A quoted string that is valid in JSON and in YAML.
     public static String quoted(String text) {
         StringBuilder quoted = new StringBuilder();
         quote(text, quoted);

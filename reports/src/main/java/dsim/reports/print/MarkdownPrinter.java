@@ -7,12 +7,12 @@ import dsim.document.Document;
 import dsim.document.Table;
 import dsim.document.Value;
 
-/** Prints the tables of a document as GitHub Flavored Markdown. */
+/// Prints the tables of a document as GitHub Flavored Markdown.
 public final class MarkdownPrinter {
 
     private MarkdownPrinter() {}
 
-    /** The tables, each below its title. */
+    /// The tables, each below its title.
     public static String print(Document document) {
         StringBuilder text = new StringBuilder();
         for (Table table : Iterables.filter(document.sections(), Table.class)) {

@@ -18,29 +18,27 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 
-/**
- * Embeds a space-time diagram into an HTML page: its data, and the script that draws it.
- *
- * <p>The animation of a run that has not failed starts by itself, unless the system asks for reduced motion
- * ({@code prefers-reduced-motion}). It draws at most 1,000 nodes and 2,000 messages at once. Labels that do not fit are
- * left out. The animation shows the states of nodes only if the run has at most 2,000 nodes, and it follows only the
- * first 100,000 changes of state. Even a long run plays in at most three minutes.
- *
- * <p>For a failed run, the diagram opens on the trail. The player opens at the moment when the condition of the failed
- * check last became false. Both leave out messages to addresses that no node has, which programs still send after
- * shrinking has removed nodes.
- *
- * <p>If a run has more than a million messages, the diagram shows all messages around the first failed check, and only
- * a sample of the others. When more than 10,000 messages are visible, it shows their density for each node instead of
- * arrows.
- */
+/// Embeds a space-time diagram into an HTML page: its data, and the script that draws it.
+///
+/// The animation of a run that has not failed starts by itself, unless the system asks for reduced motion
+/// (`prefers-reduced-motion`). It draws at most 1,000 nodes and 2,000 messages at once. Labels that do not fit are left
+/// out. The animation shows the states of nodes only if the run has at most 2,000 nodes, and it follows only the first
+/// 100,000 changes of state. Even a long run plays in at most three minutes.
+///
+/// For a failed run, the diagram opens on the trail. The player opens at the moment when the condition of the failed
+/// check last became false. Both leave out messages to addresses that no node has, which programs still send after
+/// shrinking has removed nodes.
+///
+/// If a run has more than a million messages, the diagram shows all messages around the first failed check, and only a
+/// sample of the others. When more than 10,000 messages are visible, it shows their density for each node instead of
+/// arrows.
 public final class SpaceTimePage {
 
     private static final Pattern INDENT_OR_COMMENT = Pattern.compile("(?m)^ *(//|/?[*]).*\n|^ +| // .*");
 
     private static final Pattern NEEDLESS_BREAK = Pattern.compile("([;{\n])\n+");
 
-    /** The parts of the script, which {@code spacetime.js} puts together. */
+    /// The parts of the script, which `spacetime.js` puts together.
     private static final ImmutableList<String> SCRIPTS = ImmutableList.of(
             "data",
             "events",
@@ -58,7 +56,7 @@ public final class SpaceTimePage {
             "panels",
             "input");
 
-    /** The parts of the player, which {@code player.js} puts together. */
+    /// The parts of the player, which `player.js` puts together.
     private static final ImmutableList<String> PLAYER_SCRIPTS = ImmutableList.of(
             "pace",
             "looks",
@@ -76,9 +74,7 @@ public final class SpaceTimePage {
 
     private SpaceTimePage() {}
 
-    /**
-     * The data in the format of the script's function {@code readRun}: a line of JSON, then the columns of the events.
-     */
+    /// The data in the format of the script's function `readRun`: a line of JSON, then the columns of the events.
     public static byte[] data(SpaceTime diagram) {
         ByteArrayOutputStream data = new ByteArrayOutputStream();
         String head = JsonPrinter.line(ImmutableMap.builder()
@@ -119,7 +115,7 @@ public final class SpaceTimePage {
         return data.toByteArray();
     }
 
-    /** A table as the script of the player reads it: its title, its headings, and its rows as strings. */
+    /// A table as the script of the player reads it: its title, its headings, and its rows as strings.
     public static ImmutableMap<String, Object> json(Table table) {
         Table shown = TextTablePrinter.shown(table);
         return ImmutableMap.of(
@@ -135,11 +131,9 @@ public final class SpaceTimePage {
         return texts.stream().map(PlainText::escaped).collect(ImmutableList.toImmutableList());
     }
 
-    /**
-     * The element with the compressed data. The script replaces it by the diagram.
-     *
-     * @param max the number of characters above which the data are left out
-     */
+    /// The element with the compressed data. The script replaces it by the diagram.
+    ///
+    /// @param max the number of characters above which the data are left out
     static String element(SpaceTime diagram, int max) {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
@@ -169,22 +163,20 @@ public final class SpaceTimePage {
                 + resource("spacetime.js"));
     }
 
-    /** The script of a page that has charts, but no space-time diagram. */
+    /// The script of a page that has charts, but no space-time diagram.
     static String scriptOfFigures() {
         return compact(resource("figures.js"));
     }
 
-    /**
-     * A script without indents, comments and needless line breaks. Its strings must not contain two slashes between
-     * spaces.
-     */
+    /// A script without indents, comments and needless line breaks. Its strings must not contain two slashes between
+    /// spaces.
     public static String compact(String script) {
         return NEEDLESS_BREAK
                 .matcher(INDENT_OR_COMMENT.matcher(script).replaceAll(""))
                 .replaceAll("$1");
     }
 
-    /** The source expression of the content security policy that allows only this script. */
+    /// The source expression of the content security policy that allows only this script.
     static String sourceOf(String script) {
         byte[] hash =
                 Hashing.sha256().hashString(script, StandardCharsets.UTF_8).asBytes();

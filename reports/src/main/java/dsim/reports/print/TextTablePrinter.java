@@ -10,18 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * Prints a table as plain text. Long cells are wrapped. Columns that exceed the width are printed in further blocks
- * below, each of which repeats the leading columns.
- */
+/// Prints a table as plain text. Long cells are wrapped. Columns that exceed the width are printed in further blocks
+/// below, each of which repeats the leading columns.
 final class TextTablePrinter {
 
     private static final int WORDS_MIN = 12;
 
-    /** A word of up to this length is never broken. Longer ones are usually hashes or paths. */
+    /// A word of up to this length is never broken. Longer ones are usually hashes or paths.
     private static final int WHOLE_WORD_MAX = 16;
 
-    /** The same limit for the leading columns, which name the rows. */
+    /// The same limit for the leading columns, which name the rows.
     private static final int WHOLE_NAME_MAX = 20;
 
     private static final String INDENT = "  ";
@@ -42,17 +40,15 @@ final class TextTablePrinter {
         this.widths = widths();
     }
 
-    /**
-     * Prints a table, without its middle if it has too many rows. One with a failure, such as the marks of a class, is
-     * whole.
-     */
+    /// Prints a table, without its middle if it has too many rows. One with a failure, such as the marks of a class, is
+    /// whole.
     static void print(Table table, PlainText text, int rowsMax) {
         Table shown = shown(table);
         boolean hasFailure = shown.rows().stream().anyMatch(row -> row.contains(new Value.Check(false)));
         new TextTablePrinter(shown, text, hasFailure ? Integer.MAX_VALUE : rowsMax).print();
     }
 
-    /** The table without columns that are for export only. */
+    /// The table without columns that are for export only.
     static Table shown(Table table) {
         int[] kept = IntStream.range(0, table.columns().size())
                 .filter(i -> !table.columns().get(i).name().isEmpty())
@@ -101,13 +97,13 @@ final class TextTablePrinter {
         } while (from < widths.length);
     }
 
-    /** A column has no heading if all its cells are printed below their rows. */
+    /// A column has no heading if all its cells are printed below their rows.
     private String heading(int column, List<Integer> block) {
         boolean isEmpty = isBelow(column) && table.rows().stream().noneMatch(row -> fitsBeside(row, column, block));
         return isEmpty ? "" : table.columns().get(column).heading();
     }
 
-    /** Whether a cell that may move below its row fits into the line of the row. */
+    /// Whether a cell that may move below its row fits into the line of the row.
     private boolean fitsBeside(List<Value> cells, int column, List<Integer> block) {
         int width = block.stream()
                 .filter(each -> !isBelow(each) || each <= column)
@@ -117,7 +113,7 @@ final class TextTablePrinter {
         return width <= text.width();
     }
 
-    /** The columns of a block: the leading columns and as many others as fit, at least one. */
+    /// The columns of a block: the leading columns and as many others as fit, at least one.
     private List<Integer> block(int from) {
         List<Integer> block = new ArrayList<>();
         int width = -INDENT.length();
@@ -135,7 +131,7 @@ final class TextTablePrinter {
         return block;
     }
 
-    /** The widths of the columns. If the table is too wide, text columns are narrowed, the widest first. */
+    /// The widths of the columns. If the table is too wide, text columns are narrowed, the widest first.
     private int[] widths() {
         int[] needed = new int[table.columns().size()];
         int sum = -INDENT.length();
@@ -166,7 +162,7 @@ final class TextTablePrinter {
         return needed;
     }
 
-    /** The width down to which a column of text may be narrowed. */
+    /// The width down to which a column of text may be narrowed.
     private int leastWidth(int column) {
         int least = WORDS_MIN;
         for (ImmutableList<Value> row : table.rows()) {
@@ -221,7 +217,7 @@ final class TextTablePrinter {
         below.forEach(each -> text.line(BELOW + each));
     }
 
-    /** Wraps a text between words, and within words that are wider than the column. */
+    /// Wraps a text between words, and within words that are wider than the column.
     private static List<String> cut(String words, int width) {
         List<String> lines = new ArrayList<>();
         for (String line : PlainText.wrapped(words, width)) {

@@ -9,10 +9,10 @@ import dsim.document.Value;
 import java.math.BigDecimal;
 import java.util.Map;
 
-/** Formats values as text. */
+/// Formats values as text.
 final class ValueText {
 
-    /** The maximum number of parts of a total that are printed. */
+    /// The maximum number of parts of a total that are printed.
     private static final int PARTS_MAX = 24;
 
     private static final int NANO_DIGITS = 9;
@@ -22,7 +22,7 @@ final class ValueText {
 
     private ValueText() {}
 
-    /** The readable form with unit. */
+    /// The readable form with unit.
     static String withUnit(Value value) {
         if (value instanceof Value.Quantity number && !Double.isNaN(number.value())) {
             return shown(value) + (number.unit().isEmpty() ? "" : " " + number.unit());
@@ -30,7 +30,7 @@ final class ValueText {
         return value instanceof Value.Time ? shown(value) + " s" : shown(value);
     }
 
-    /** The readable form without unit. */
+    /// The readable form without unit.
     static String shown(Value value) {
         return switch (value) {
             case Value.Text text -> PlainText.escaped(text.text());
@@ -48,9 +48,7 @@ final class ValueText {
         };
     }
 
-    /**
-     * An estimate with its confidence interval, rounded to two significant digits of the distance to the nearer end.
-     */
+    /// An estimate with its confidence interval, rounded to two significant digits of the distance to the nearer end.
     private static String estimate(Value.Estimate estimate) {
         double half = (estimate.high() - estimate.low()) / 2;
         if (!(half > 0)) {
@@ -78,10 +76,7 @@ final class ValueText {
                 .orElse(parts.isEmpty() ? "none" : parts);
     }
 
-    /**
-     * A part named {@code OK-to-dead} behind {@code OK} is a share of it: {@code OK 12 (3 to dead)}, or nothing if it
-     * is 0.
-     */
+    /// A part named `OK-to-dead` behind `OK` is a share of it: `OK 12 (3 to dead)`, or nothing if it is 0.
     private static String parts(ImmutableMap<String, Value.Quantity> parts) {
         StringBuilder text = new StringBuilder();
         String whole = "";
@@ -108,7 +103,7 @@ final class ValueText {
         return text + (more > 0 ? ", and " + more + " more in the JSON output" : "");
     }
 
-    /** The machine-readable form: full precision without unit; empty if there is no value. */
+    /// The machine-readable form: full precision without unit; empty if there is no value.
     static String exact(Value value) {
         if (value instanceof Value.Quantity number) {
             return Double.isNaN(number.value()) ? "" : Numbers.exact(number.value());

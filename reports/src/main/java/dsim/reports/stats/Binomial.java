@@ -3,25 +3,20 @@ package dsim.reports.stats;
 import dsim.random.Rng;
 import org.apache.commons.math3.special.Gamma;
 
-/**
- * Random numbers of the binomial distribution.
- *
- * <p>Source: W. H&ouml;rmann, <i>The Generation of Binomial Random Variates</i>, J. Statistical Computation and
- * Simulation 46, 1993, algorithm BTRS (transformed rejection), for 10 expected successes or more; below that by
- * inversion.
- */
+/// Random numbers of the binomial distribution.
+///
+/// Source: W. Hörmann, _The Generation of Binomial Random Variates_, J. Statistical Computation and Simulation 46,
+/// 1993, algorithm BTRS (transformed rejection), for 10 expected successes or more; below that by inversion.
 final class Binomial {
 
     private static final double INVERSION_BELOW = 10;
 
     private Binomial() {}
 
-    /**
-     * Draws a random number. The number of draws from the generator varies.
-     *
-     * @param n the number of trials, 0 or more
-     * @param p the probability of success, 0 to 1
-     */
+    /// Draws a random number. The number of draws from the generator varies.
+    ///
+    /// @param n the number of trials, 0 or more
+    /// @param p the probability of success, 0 to 1
     static long draw(Rng rng, long n, double p) {
         if (p > 0.5) {
             return n - draw(rng, n, 1 - p);

@@ -17,44 +17,40 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/**
- * A parametric bootstrap of a fitted power law: the goodness of fit, and the confidence interval of the exponent.
- *
- * <p>Source: Clauset, Shalizi, Newman (2009), section 4.1, the semi-parametric procedure: a sample has as many values
- * as the data. With probability tail/n, a value is a random number of the fitted power law, otherwise a random observed
- * value below x<sub>min</sub>. Each sample is fitted like the data, including x<sub>min</sub> unless it was given.
- *
- * @param p the p-value: the share of samples whose distance to their own fit is at least the distance of the data to
- *     its fit. Below 0.1 the fit is rejected. The standard error is at most 1/(2&radic;samples)
- * @param samples the number of samples
- * @param alpha the 95 % interval of the exponent: percentiles of the exponents of the samples; empty with fewer than
- *     {@value #INTERVAL_MIN} samples
- */
+/// A parametric bootstrap of a fitted power law: the goodness of fit, and the confidence interval of the exponent.
+///
+/// Source: Clauset, Shalizi, Newman (2009), section 4.1, the semi-parametric procedure: a sample has as many values as
+/// the data. With probability tail/n, a value is a random number of the fitted power law, otherwise a random observed
+/// value below x<sub>min</sub>. Each sample is fitted like the data, including x<sub>min</sub> unless it was given.
+///
+/// @param p the p-value: the share of samples whose distance to their own fit is at least the distance of the data to
+///     its fit. Below 0.1 the fit is rejected. The standard error is at most 1/(2√samples)
+/// @param samples the number of samples
+/// @param alpha the 95 % interval of the exponent: percentiles of the exponents of the samples; empty with fewer than
+///     {@value #INTERVAL_MIN} samples
 public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
 
     private static final String STREAM = "power-law-bootstrap";
     private static final double LEVEL = 0.95;
 
-    /** The minimum number of samples for the percentiles of the 95 % interval. */
+    /// The minimum number of samples for the percentiles of the 95 % interval.
     private static final int INTERVAL_MIN = 40;
 
-    /** The p-value below which a fit is rejected (section 4.1). */
+    /// The p-value below which a fit is rejected (section 4.1).
     public static final double REJECTED_BELOW = 0.1;
 
-    /** The fewest samples that decide a test. With fewer, p moves in steps larger than {@link #REJECTED_BELOW}. */
+    /// The fewest samples that decide a test. With fewer, p moves in steps larger than [#REJECTED_BELOW].
     public static final int SAMPLES_MIN = 10;
 
-    /**
-     * Tests a fit.
-     *
-     * @param fit a fit to the tally
-     * @param fittedXMin whether x<sub>min</sub> was fitted; if so, it is also fitted in each sample
-     * @param samples the number of samples, 1 or more
-     * @param seed the random seed; the stream is {@code power-law-bootstrap}
-     * @param threads the number of threads, 1 or more; it does not affect the result
-     * @param afterEach called after each sample, on the thread that computed it; an exception ends the test as the
-     *     cause of an {@link com.google.common.util.concurrent.UncheckedExecutionException}
-     */
+    /// Tests a fit.
+    ///
+    /// @param fit a fit to the tally
+    /// @param fittedXMin whether x<sub>min</sub> was fitted; if so, it is also fitted in each sample
+    /// @param samples the number of samples, 1 or more
+    /// @param seed the random seed; the stream is `power-law-bootstrap`
+    /// @param threads the number of threads, 1 or more; it does not affect the result
+    /// @param afterEach called after each sample, on the thread that computed it; an exception ends the test as the
+    ///     cause of an [com.google.common.util.concurrent.UncheckedExecutionException]
     static Bootstrap of(
             Tally tally, PowerLawFit fit, boolean fittedXMin, int samples, Seed seed, int threads, Runnable afterEach) {
         StreamKey key = StreamKey.of(seed, STREAM);
@@ -79,10 +75,7 @@ public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
         }
     }
 
-    /**
-     * Tests the result of {@link PowerLawFit#of} on the calling thread. The result is the same as in a
-     * {@link PowerLawStudy}.
-     */
+    /// Tests the result of [PowerLawFit#of] on the calling thread. The result is the same as in a [PowerLawStudy].
     public static Bootstrap of(Tally tally, PowerLawFit fit, int samples, Seed seed) {
         StreamKey key = StreamKey.of(seed, STREAM);
         Source source = Source.of(tally, fit);
@@ -111,7 +104,7 @@ public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
         return Optional.of(new Interval(summary.quantile((1 - LEVEL) / 2), summary.quantile((1 + LEVEL) / 2)));
     }
 
-    /** The fit of a sample; empty if it has too few distinct values. */
+    /// The fit of a sample; empty if it has too few distinct values.
     private static Optional<PowerLawFit> refit(PowerLawFit fit, boolean fittedXMin, Tally sample) {
         Scale scale = fit.law().scale();
         double from = fittedXMin ? Double.MIN_VALUE : fit.xMin();
@@ -121,14 +114,13 @@ public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
         return Optional.of(fittedXMin ? PowerLawFit.of(scale, sample) : PowerLawFit.from(scale, sample, fit.xMin()));
     }
 
-    /**
-     * Generates samples.
-     *
-     * @param tally the observed values
-     * @param fit the power law fitted to the values from x<sub>min</sub> up
-     * @param below the number of distinct values below x<sub>min</sub>
-     * @param survival the CCDF at x<sub>min</sub> and the following integers, as long as it is not small; discrete only
-     */
+    /// Generates samples.
+    ///
+    /// @param tally the observed values
+    /// @param fit the power law fitted to the values from x<sub>min</sub> up
+    /// @param below the number of distinct values below x<sub>min</sub>
+    /// @param survival the CCDF at x<sub>min</sub> and the following integers, as long as it is not small; discrete
+    ///     only
     private record Source(Tally tally, PowerLawFit fit, int below, ImmutableDoubleArray survival) {
 
         private static final int TABLE_MAX = 1 << 16;
@@ -146,10 +138,8 @@ public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
                     tally, fit, tally.indexOf(fit.xMin()), ImmutableDoubleArray.copyOf(Arrays.copyOf(survival, size)));
         }
 
-        /**
-         * Draws a sample of the size of the data. The counts of frequent values are drawn from binomial distributions,
-         * rare values individually.
-         */
+        /// Draws a sample of the size of the data. The counts of frequent values are drawn from binomial distributions,
+        /// rare values individually.
         Tally sample(Rng rng) {
             int frequent = survival.length() - 1;
             double[] values = new double[below + frequent];
@@ -176,7 +166,7 @@ public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
             return seen(values, counts, Tally.of(rare));
         }
 
-        /** The tally of the frequent values with positive counts, followed by the rare values. */
+        /// The tally of the frequent values with positive counts, followed by the rare values.
         private static Tally seen(double[] values, long[] counts, Tally rare) {
             double[] seenValues = Arrays.copyOf(values, values.length + rare.distinct());
             long[] seenCounts = new long[seenValues.length];

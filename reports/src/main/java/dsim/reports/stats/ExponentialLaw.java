@@ -1,14 +1,12 @@
 package dsim.reports.stats;
 
-/**
- * An exponential tail: p(x) &prop; e<sup>-&lambda;x</sup> for x &ge; x<sub>min</sub>. The discrete form is the
- * geometric distribution.
- *
- * @param rate the rate &lambda;, positive
- */
+/// An exponential tail: p(x) ∝ e<sup>-λx</sup> for x ≥ x<sub>min</sub>. The discrete form is the geometric
+/// distribution.
+///
+/// @param rate the rate λ, positive
 public record ExponentialLaw(Scale scale, double rate, double xMin) implements TailLaw {
 
-    /** The maximum likelihood estimate (closed form) for a tail with at least two distinct values. */
+    /// The maximum likelihood estimate (closed form) for a tail with at least two distinct values.
     static ExponentialLaw fit(Scale scale, Tail tail, double xMin) {
         double excess = tail.mean(x -> x - xMin);
         return new ExponentialLaw(scale, scale == Scale.DISCRETE ? StrictMath.log1p(1 / excess) : 1 / excess, xMin);

@@ -13,21 +13,19 @@ import org.apache.commons.math3.optim.univariate.SearchInterval;
 import org.apache.commons.math3.optim.univariate.UnivariateObjectiveFunction;
 import org.apache.commons.math3.special.Erf;
 
-/**
- * A log-normal distribution truncated below x<sub>min</sub>. The discrete form is the continuous distribution rounded
- * to the nearest integer: x represents the interval from x - ½ to x + ½.
- *
- * <p>Parametrized by the density of t = ln(x/bound) &ge; 0, which is proportional to e<sup>-slope t - curvature
- * t²/2</sup>. The bound is x<sub>min</sub>, in the discrete form x<sub>min</sub> - ½. Hence curvature = 1/&sigma;² and
- * slope = (ln bound - &mu;)/&sigma;². The limit of curvature 0 is a power law, where &mu; and &sigma; are undefined. It
- * is included, because the likelihood for power-law data has its maximum there.
- */
+/// A log-normal distribution truncated below x<sub>min</sub>. The discrete form is the continuous distribution rounded
+/// to the nearest integer: x represents the interval from x - ½ to x + ½.
+///
+/// Parametrized by the density of t = ln(x/bound) ≥ 0, which is proportional to e<sup>-slope t - curvature t²/2</sup>.
+/// The bound is x<sub>min</sub>, in the discrete form x<sub>min</sub> - ½. Hence curvature = 1/σ² and slope = (ln
+/// bound - μ)/σ². The limit of curvature 0 is a power law, where μ and σ are undefined. It is included, because the
+/// likelihood for power-law data has its maximum there.
 public final class LogNormalLaw implements TailLaw {
 
     private static final double LOG_ROOT_2_PI = 0.5 * StrictMath.log(2 * StrictMath.PI);
     private static final double ROOT_2 = StrictMath.sqrt(2);
 
-    /** Nodes of the Gauss-Legendre quadrature on [-1, 1] with 2 and 5 nodes. The others follow by symmetry. */
+    /// Nodes of the Gauss-Legendre quadrature on [-1, 1] with 2 and 5 nodes. The others follow by symmetry.
     private static final double NODE_2 = 1 / StrictMath.sqrt(3);
 
     private static final double NODE_5_INNER = 0.5384693101056831;
@@ -43,10 +41,8 @@ public final class LogNormalLaw implements TailLaw {
     private final double root;
     private final double logNorm;
 
-    /**
-     * @param slope the derivative of -ln(density) with respect to ln x at the bound; positive if curvature is 0
-     * @param curvature 1/&sigma;², 0 or more
-     */
+    /// @param slope the derivative of -ln(density) with respect to ln x at the bound; positive if curvature is 0
+    /// @param curvature 1/σ², 0 or more
     LogNormalLaw(Scale scale, double xMin, double slope, double curvature) {
         this.scale = scale;
         this.bound = bound(scale, xMin);
@@ -60,11 +56,9 @@ public final class LogNormalLaw implements TailLaw {
         return scale == Scale.DISCRETE ? xMin - 0.5 : xMin;
     }
 
-    /**
-     * The maximum likelihood estimate for a tail with at least two distinct values. Uses the Nelder-Mead method from
-     * three starting points (nearly a power law, half a bell curve, a complete bell curve), then once more from the
-     * best result. The result is compared with the best power law, which is the limit of the family.
-     */
+    /// The maximum likelihood estimate for a tail with at least two distinct values. Uses the Nelder-Mead method from
+    /// three starting points (nearly a power law, half a bell curve, a complete bell curve), then once more from the
+    /// best result. The result is compared with the best power law, which is the limit of the family.
     static LogNormalLaw fit(Scale scale, Tail tail, double xMin) {
         Likelihood likelihood = new Likelihood(scale, tail, xMin);
         SimplexOptimizer optimizer = new SimplexOptimizer(new SimpleValueChecker(1e-14, 1e-9));
@@ -81,16 +75,12 @@ public final class LogNormalLaw implements TailLaw {
         return likelihood.of(bell) > likelihood.of(border) ? bell : border;
     }
 
-    /**
-     * The log-likelihood of a tail. Coordinates: the slope at the mean logarithm of the tail, relative to the slope of
-     * a power law; and the logarithm of the curvature, which is 0 without truncation.
-     */
+    /// The log-likelihood of a tail. Coordinates: the slope at the mean logarithm of the tail, relative to the slope of
+    /// a power law; and the logarithm of the curvature, which is 0 without truncation.
     private static final class Likelihood implements MultivariateFunction {
 
-        /**
-         * The relative width below which the ranges of integers are aggregated. There the density is a parabola to one
-         * part in 10<sup>10</sup>, whose integrals depend only on sums over the values.
-         */
+        /// The relative width below which the ranges of integers are aggregated. There the density is a parabola to one
+        /// part in 10<sup>10</sup>, whose integrals depend only on sums over the values.
         private static final double NARROW = 0.002;
 
         private final Scale scale;
@@ -100,19 +90,19 @@ public final class LogNormalLaw implements TailLaw {
         private final double variance;
         private final double sumOfLogs;
 
-        /** The start and width of the range of each distinct value with a wide range, in ln(x/bound). */
+        /// The start and width of the range of each distinct value with a wide range, in ln(x/bound).
         private final double[] low;
 
         private final double[] width;
 
-        /** The number of values with narrow ranges, and the sums of the powers of their midpoints. */
+        /// The number of values with narrow ranges, and the sums of the powers of their midpoints.
         private long narrow;
 
         private double narrowLogWidths;
         private double narrowMiddles;
         private double narrowSquares;
 
-        /** The sums of width²/24 times the powers 0, 1 and 2 of the midpoint, over the same values. */
+        /// The sums of width²/24 times the powers 0, 1 and 2 of the midpoint, over the same values.
         private final double[] narrowWidths = new double[3];
 
         Likelihood(Scale scale, Tail tail, double xMin) {
@@ -179,7 +169,7 @@ public final class LogNormalLaw implements TailLaw {
             return new LogNormalLaw(scale, xMin, at[0] / mean - curvature * mean, curvature);
         }
 
-        /** The slope of the most likely power law: a Pareto distribution, rounded in the discrete form. */
+        /// The slope of the most likely power law: a Pareto distribution, rounded in the discrete form.
         double borderSlope() {
             double slope = 1 / mean;
             if (scale == Scale.DISCRETE) {
@@ -237,7 +227,7 @@ public final class LogNormalLaw implements TailLaw {
         return t * (slope + curvature * t / 2);
     }
 
-    /** The probability that ln(x/bound) is t or more. */
+    /// The probability that ln(x/bound) is t or more.
     private double survivalFrom(double t) {
         if (curvature == 0) {
             return StrictMath.exp(-slope * t);
@@ -245,10 +235,8 @@ public final class LogNormalLaw implements TailLaw {
         return StrictMath.exp(logMills(slope / root + root * t) - StrictMath.log(root) - exponent(t) - logNorm);
     }
 
-    /**
-     * The logarithm of the probability that ln(x/bound) is within a range. Uses quadrature if the density is nearly
-     * constant in the range, otherwise the difference of the smaller tails.
-     */
+    /// The logarithm of the probability that ln(x/bound) is within a range. Uses quadrature if the density is nearly
+    /// constant in the range, otherwise the difference of the smaller tails.
     private double logShare(double low, double width) {
         double steepness = width
                 * StrictMath.max(
@@ -280,23 +268,23 @@ public final class LogNormalLaw implements TailLaw {
                 : StrictMath.log1p(-StrictMath.exp(logUpperTail(-from)) - StrictMath.exp(logUpperTail(to))) - logAll;
     }
 
-    /** The sum of the densities at two points, relative to that at their midpoint. */
+    /// The sum of the densities at two points, relative to that at their midpoint.
     private double pair(double middle, double distance, double atMiddle) {
         return StrictMath.exp(atMiddle - exponent(middle - distance))
                 + StrictMath.exp(atMiddle - exponent(middle + distance));
     }
 
-    /** ln(e^large - e^small). */
+    /// ln(e^large - e^small).
     private static double logDifference(double large, double small) {
         return large + StrictMath.log(-StrictMath.expm1(small - large));
     }
 
-    /** The logarithm of the probability that a standard normal number is z or more. */
+    /// The logarithm of the probability that a standard normal number is z or more.
     private static double logUpperTail(double z) {
         return logMills(z) - z * z / 2 - LOG_ROOT_2_PI;
     }
 
-    /** The logarithm of Mills' ratio: the upper tail of the standard normal distribution divided by its density. */
+    /// The logarithm of Mills' ratio: the upper tail of the standard normal distribution divided by its density.
     static double logMills(double z) {
         if (z < 4) {
             return StrictMath.log(Erf.erfc(z / ROOT_2) / 2) + z * z / 2 + LOG_ROOT_2_PI;

@@ -4,56 +4,51 @@ import dsim.document.Value;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * A mean with its 95 % interval, by a method that suits the values; or the reason why they give none.
- *
- * <p>Student's t fails where the mean depends on large values that a sample rarely contains. For skewed values, it is
- * widened to the bootstrap-t interval, or with many values to Willink's interval.
- *
- * <p>Shares, and times that a timeout can prolong, have a known extreme. Their bound is computed as if one more run had
- * that extreme value: it is a quantile of the mean under uniformly random weights (the bound of Gaffke, and of
- * Learned-Miller and Thomas), approximated by the beta distribution of equal mean and variance. For values of 0 and 1
- * that is exactly the interval of Clopper and Pearson.
- *
- * <p>The first rule that fits chooses the interval:
- *
- * <ul>
- *   <li>Fewer than 10 values are too few.
- *   <li>Shares get Gaffke's bounds, with 0 and 1 as the extremes.
- *   <li>Equal values get no interval.
- *   <li>Values of 0 and 1 get the interval of Clopper and Pearson, if most are 0 or both occur at least 5 times.
- *   <li>If fewer than 5 values differ from the median, the values are too few.
- *   <li>Times that a timeout can prolong get Gaffke's upper bound. The extreme is one timeout longer than the longest
- *       run.
- *   <li>If the skewness is above 0.5 or below −0.5, Student's t is widened. If that moves an end beyond all values,
- *       they are too few.
- *   <li>All other values get Student's t.
- * </ul>
- *
- * <p>If fewer than 10 values differ from the usual value, the interval is extended to include that value. If a metric
- * is never negative, its interval does not go below 0.
- */
+/// A mean with its 95 % interval, by a method that suits the values; or the reason why they give none.
+///
+/// Student's t fails where the mean depends on large values that a sample rarely contains. For skewed values, it is
+/// widened to the bootstrap-t interval, or with many values to Willink's interval.
+///
+/// Shares, and times that a timeout can prolong, have a known extreme. Their bound is computed as if one more run had
+/// that extreme value: it is a quantile of the mean under uniformly random weights (the bound of Gaffke, and of
+/// Learned-Miller and Thomas), approximated by the beta distribution of equal mean and variance. For values of 0 and 1
+/// that is exactly the interval of Clopper and Pearson.
+///
+/// The first rule that fits chooses the interval:
+///
+/// - Fewer than 10 values are too few.
+/// - Shares get Gaffke's bounds, with 0 and 1 as the extremes.
+/// - Equal values get no interval.
+/// - Values of 0 and 1 get the interval of Clopper and Pearson, if most are 0 or both occur at least 5 times.
+/// - If fewer than 5 values differ from the median, the values are too few.
+/// - Times that a timeout can prolong get Gaffke's upper bound. The extreme is one timeout longer than the longest run.
+/// - If the skewness is above 0.5 or below −0.5, Student's t is widened. If that moves an end beyond all values, they
+///   are too few.
+/// - All other values get Student's t.
+///
+/// If fewer than 10 values differ from the usual value, the interval is extended to include that value. If a metric is
+/// never negative, its interval does not go below 0.
 public record MeanInterval(double mean, Optional<Interval> interval, Method method) {
 
     private static final double LEVEL = 0.95;
 
-    /** The values that must differ from the usual one to show how large such exceptions are. */
+    /// The values that must differ from the usual one to show how large such exceptions are.
     private static final int EXCEPTIONS_MIN = 5;
 
-    /** With fewer exceptions, they may be far rarer than they seem. */
+    /// With fewer exceptions, they may be far rarer than they seem.
     private static final int EXCEPTIONS_SURE = 10;
 
-    /** The kind of values that a metric can have, which selects the method. */
+    /// The kind of values that a metric can have, which selects the method.
     public enum Kind {
-        /** Between 0 and 1. */
+        /// Between 0 and 1.
         SHARE,
-        /** Taken not to be negative if no value is. */
+        /// Taken not to be negative if no value is.
         AMOUNT,
-        /** A quantity that may have either sign. */
+        /// A quantity that may have either sign.
         DIFFERENCE
     }
 
-    /** How an interval was computed, or why there is none. */
+    /// How an interval was computed, or why there is none.
     public enum Method {
         STUDENT("Student's t"),
         BOUNDED("bounds of a share or a frequency (Clopper–Pearson, Gaffke)"),
@@ -74,12 +69,12 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
         }
     }
 
-    /** The interval for the values of independent runs. */
+    /// The interval for the values of independent runs.
     public static MeanInterval of(Summary runs, Kind kind) {
         return of(runs, kind, 0);
     }
 
-    /** The interval that the values alone suggest, however wide it is. */
+    /// The interval that the values alone suggest, however wide it is.
     private static MeanInterval ofValues(Summary runs, Kind kind) {
         double usual = runs.median();
         long exceptions = runs.values().filter(value -> value != usual).count();
@@ -109,11 +104,9 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
         return new MeanInterval(runs.mean(), Optional.of(new Interval(low, interval.high())), method);
     }
 
-    /**
-     * The interval for times that a rare run may exceed by far, although the others are close together.
-     *
-     * @param timeout by how much such a run may exceed all others; 0 if there is none
-     */
+    /// The interval for times that a rare run may exceed by far, although the others are close together.
+    ///
+    /// @param timeout by how much such a run may exceed all others; 0 if there is none
     public static MeanInterval of(Summary runs, Kind kind, double timeout) {
         MeanInterval seen = ofValues(runs, kind);
         if (seen.interval.isEmpty()) {
@@ -137,7 +130,7 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
                 Method.TIMEOUT);
     }
 
-    /** The form for reports. */
+    /// The form for reports.
     public Value.Estimate estimate() {
         return new Value.Estimate(
                 mean,
@@ -153,7 +146,7 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
         return new Interval(-upperBound(negated(runs), -least), upperBound(runs, most));
     }
 
-    /** The upper bound of the mean of values that never exceed {@code most}. */
+    /// The upper bound of the mean of values that never exceed `most`.
     private static double upperBound(Summary runs, double most) {
         double range = most - runs.min();
         if (range == 0) {

@@ -1,18 +1,16 @@
 package dsim.reports.stats;
 
-/**
- * A power-law distribution: p(x) &prop; x<sup>-&alpha;</sup> for x &ge; x<sub>min</sub>. The discrete form is
- * normalized by the Hurwitz zeta function; the continuous form is the Pareto distribution.
- *
- * <p>Source: A. Clauset, C. R. Shalizi, M. E. J. Newman, <i>Power-Law Distributions in Empirical Data</i>, SIAM Review
- * 51(4), 2009, section 2 and appendix B.
- */
+/// A power-law distribution: p(x) ∝ x<sup>-α</sup> for x ≥ x<sub>min</sub>. The discrete form is normalized by the
+/// Hurwitz zeta function; the continuous form is the Pareto distribution.
+///
+/// Source: A. Clauset, C. R. Shalizi, M. E. J. Newman, _Power-Law Distributions in Empirical Data_, SIAM Review 51(4),
+/// 2009, section 2 and appendix B.
 public final class PowerLaw implements TailLaw {
 
     private static final int STEPS_MAX = 200;
     private static final double STEP_DONE = 1e-13;
 
-    /** The upper limit of random values, for distributions without a mean. */
+    /// The upper limit of random values, for distributions without a mean.
     private static final double LARGEST = 1e300;
 
     private final Scale scale;
@@ -21,13 +19,11 @@ public final class PowerLaw implements TailLaw {
     private final Zeta zeta;
     private final double norm;
 
-    /**
-     * Creates a distribution.
-     *
-     * @param alpha the exponent, above 1
-     * @param xMin the minimum value: positive, for a discrete distribution an integer
-     * @throws IllegalArgumentException if a parameter is out of range
-     */
+    /// Creates a distribution.
+    ///
+    /// @param alpha the exponent, above 1
+    /// @param xMin the minimum value: positive, for a discrete distribution an integer
+    /// @throws IllegalArgumentException if a parameter is out of range
     public PowerLaw(Scale scale, double alpha, double xMin) {
         if (!(alpha > 1 && alpha < Double.POSITIVE_INFINITY)) {
             throw new IllegalArgumentException("an exponent must be greater than 1, not " + alpha);
@@ -50,13 +46,11 @@ public final class PowerLaw implements TailLaw {
         }
     }
 
-    /**
-     * The maximum likelihood estimate. The discrete one is exact, not an approximation by the continuous estimator.
-     *
-     * @param meanLogRatio the mean of ln(x/x<sub>min</sub>) over the values from x<sub>min</sub> up: positive
-     * @throws IllegalArgumentException if the mean is not positive, which means that all values are x<sub>min</sub>, or
-     *     if x<sub>min</sub> is out of range
-     */
+    /// The maximum likelihood estimate. The discrete one is exact, not an approximation by the continuous estimator.
+    ///
+    /// @param meanLogRatio the mean of ln(x/x<sub>min</sub>) over the values from x<sub>min</sub> up: positive
+    /// @throws IllegalArgumentException if the mean is not positive, which means that all values are x<sub>min</sub>,
+    ///     or if x<sub>min</sub> is out of range
     public static PowerLaw likeliest(Scale scale, double meanLogRatio, double xMin) {
         checkXMin(scale, xMin);
         if (!(meanLogRatio > 0 && meanLogRatio < Double.POSITIVE_INFINITY)) {
@@ -66,11 +60,9 @@ public final class PowerLaw implements TailLaw {
         return new PowerLaw(scale, alpha, xMin);
     }
 
-    /**
-     * Solves for the exponent by Newton's method, with ln(mean of the distribution) as a function of ln(&alpha; - 1).
-     * This function is nearly linear close to the continuous form and has no inflection, so the method converges with
-     * steps of at most 1.
-     */
+    /// Solves for the exponent by Newton's method, with ln(mean of the distribution) as a function of ln(α - 1). This
+    /// function is nearly linear close to the continuous form and has no inflection, so the method converges with steps
+    /// of at most 1.
     private static double discreteAlpha(double meanLogRatio, double xMin) {
         double wanted = StrictMath.log(meanLogRatio);
         double logExcess = -StrictMath.log(meanLogRatio - StrictMath.log1p(-0.5 / xMin));
@@ -87,7 +79,7 @@ public final class PowerLaw implements TailLaw {
         throw new AssertionError("no exponent found for mean ln(x/x_min) " + meanLogRatio + " at x_min " + xMin);
     }
 
-    /** The exponent, above 1. */
+    /// The exponent, above 1.
     public double alpha() {
         return alpha;
     }
@@ -101,7 +93,7 @@ public final class PowerLaw implements TailLaw {
         return scale;
     }
 
-    /** The minimum value. */
+    /// The minimum value.
     public double xMin() {
         return xMin;
     }
@@ -119,12 +111,10 @@ public final class PowerLaw implements TailLaw {
                 : StrictMath.exp((alpha - 1) * ratio);
     }
 
-    /**
-     * The inverse of the CCDF: the largest value that is reached with a probability. Converts uniform random numbers to
-     * random numbers of this distribution.
-     *
-     * @param share the probability, above 0 and at most 1
-     */
+    /// The inverse of the CCDF: the largest value that is reached with a probability. Converts uniform random numbers
+    /// to random numbers of this distribution.
+    ///
+    /// @param share the probability, above 0 and at most 1
     double reachedBy(double share) {
         if (scale == Scale.CONTINUOUS) {
             return xMin * StrictMath.exp(-StrictMath.log(share) / (alpha - 1));

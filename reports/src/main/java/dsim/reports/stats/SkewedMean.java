@@ -6,23 +6,20 @@ import dsim.random.StreamKey;
 import java.util.Arrays;
 import java.util.function.DoubleUnaryOperator;
 
-/**
- * Widens Student's t interval on the side of a long tail, where that interval is too short.
- *
- * <p>The wider interval includes the bootstrap-t interval (Efron and Tibshirani, <i>An Introduction to the
- * Bootstrap</i>). That method draws 999 new samples from the values, and takes the quantiles of the t statistic from
- * these samples.
- *
- * <p>With more than 100 values, Willink's formula saves that time. It is computed like the function {@code ci_willink}
- * of SimOutUtils (github.com/nunofachada/simoututils), which cites R. Willink, <i>A confidence interval and test for
- * the mean of an asymmetric distribution</i> (2005).
- */
+/// Widens Student's t interval on the side of a long tail, where that interval is too short.
+///
+/// The wider interval includes the bootstrap-t interval (Efron and Tibshirani, _An Introduction to the Bootstrap_).
+/// That method draws 999 new samples from the values, and takes the quantiles of the t statistic from these samples.
+///
+/// With more than 100 values, Willink's formula saves that time. It is computed like the function `ci_willink` of
+/// SimOutUtils (github.com/nunofachada/simoututils), which cites R. Willink, _A confidence interval and test for the
+/// mean of an asymmetric distribution_ (2005).
 final class SkewedMean {
 
-    /** Values with less skewness count as symmetric. */
+    /// Values with less skewness count as symmetric.
     private static final double SKEWED = 0.5;
 
-    /** Resampling takes time in proportion to the number of values, so larger samples get a closed form. */
+    /// Resampling takes time in proportion to the number of values, so larger samples get a closed form.
     private static final int RESAMPLED_MAX = 100;
 
     private static final int RESAMPLES = 999;
@@ -30,11 +27,9 @@ final class SkewedMean {
 
     private SkewedMean() {}
 
-    /**
-     * Returns an interval that contains Student's. An end may be infinite if most values are equal.
-     *
-     * @param runs at least three values, not all equal
-     */
+    /// Returns an interval that contains Student's. An end may be infinite if most values are equal.
+    ///
+    /// @param runs at least three values, not all equal
     static Interval interval(Summary runs, double level) {
         int n = runs.n();
         double[] scores = runs.values()
@@ -50,10 +45,8 @@ final class SkewedMean {
         return student.including(runs.mean() - t.high() * error).including(runs.mean() - t.low() * error);
     }
 
-    /**
-     * The quantiles of the t statistic among resamples of the standard scores (B. Efron, R. J. Tibshirani, <i>An
-     * Introduction to the Bootstrap</i>, 1993).
-     */
+    /// The quantiles of the t statistic among resamples of the standard scores (B. Efron, R. J. Tibshirani, _An
+    /// Introduction to the Bootstrap_, 1993).
     private static Interval bootstrapT(double[] scores, double level) {
         int n = scores.length;
         Rng rng = new Rng(RESAMPLING);
@@ -74,10 +67,8 @@ final class SkewedMean {
         return new Interval(t[rank - 1], t[RESAMPLES - rank]);
     }
 
-    /**
-     * The quantiles of the t statistic with the correction for skewness by R. Willink (2005). The formula is the same
-     * as in {@code ci_willink} of <a href="https://github.com/nunofachada/simoututils">SimOutUtils</a>.
-     */
+    /// The quantiles of the t statistic with the correction for skewness by R. Willink (2005). The formula is the same
+    /// as in `ci_willink` of [SimOutUtils](https://github.com/nunofachada/simoututils).
     private static Interval willink(double skewness, int n, double level) {
         double a = skewness / (6 * StrictMath.sqrt(n));
         DoubleUnaryOperator corrected = t -> (StrictMath.cbrt(1 + 6 * a * (t - a)) - 1) / (2 * a);

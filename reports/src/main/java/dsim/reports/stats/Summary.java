@@ -11,12 +11,10 @@ import org.apache.commons.math3.stat.descriptive.moment.Variance;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile.EstimationType;
 
-/**
- * Summary statistics: mean, standard deviation, quantiles and their intervals. Immutable.
- *
- * <p>Standard deviations divide by n − 1. To find the p-quantile of n values, dsim sorts them and interpolates at
- * position 1 + (n − 1)p. This is definition 7 of Hyndman and Fan (1996).
- */
+/// Summary statistics: mean, standard deviation, quantiles and their intervals. Immutable.
+///
+/// Standard deviations divide by n − 1. To find the p-quantile of n values, dsim sorts them and interpolates at
+/// position 1 + (n − 1)p. This is definition 7 of Hyndman and Fan (1996).
 public final class Summary {
 
     private final double[] sorted;
@@ -30,11 +28,9 @@ public final class Summary {
                 sorted.length > 1 ? StrictMath.sqrt(new Variance().evaluate(sorted, mean)) : Double.NaN;
     }
 
-    /**
-     * Summarizes values in any order.
-     *
-     * @throws IllegalArgumentException if there are no values, or a value is not finite
-     */
+    /// Summarizes values in any order.
+    ///
+    /// @throws IllegalArgumentException if there are no values, or a value is not finite
     public static Summary of(double... values) {
         if (values.length == 0) {
             throw new IllegalArgumentException("a summary needs at least 1 value");
@@ -49,7 +45,7 @@ public final class Summary {
         return new Summary(sorted);
     }
 
-    /** The number of values. */
+    /// The number of values.
     public int n() {
         return sorted.length;
     }
@@ -62,34 +58,32 @@ public final class Summary {
         return mean;
     }
 
-    /** The sample standard deviation (denominator n - 1); NaN for a single value. */
+    /// The sample standard deviation (denominator n - 1); NaN for a single value.
     public double standardDeviation() {
         return standardDeviation;
     }
 
-    /** The smallest value. */
+    /// The smallest value.
     public double min() {
         return sorted[0];
     }
 
-    /** The largest value. */
+    /// The largest value.
     public double max() {
         return sorted[sorted.length - 1];
     }
 
-    /** The median: the quantile of 0.5. */
+    /// The median: the quantile of 0.5.
     public double median() {
         return quantile(0.5);
     }
 
-    /**
-     * The quantile of type 7 (R. J. Hyndman, Y. Fan, <i>Sample Quantiles in Statistical Packages</i>, The American
-     * Statistician 50(4), 1996): between the values of rank 1 + (n - 1)p, interpolated. The quantile as R and NumPy
-     * compute it by default.
-     *
-     * @param p the probability, 0 (smallest value) to 1 (largest value)
-     * @throws IllegalArgumentException if p is out of range
-     */
+    /// The quantile of type 7 (R. J. Hyndman, Y. Fan, _Sample Quantiles in Statistical Packages_, The American
+    /// Statistician 50(4), 1996): between the values of rank 1 + (n - 1)p, interpolated. The quantile as R and NumPy
+    /// compute it by default.
+    ///
+    /// @param p the probability, 0 (smallest value) to 1 (largest value)
+    /// @throws IllegalArgumentException if p is out of range
     public double quantile(double p) {
         return quantile(sorted, p);
     }
@@ -103,14 +97,12 @@ public final class Summary {
                 : new Percentile().withEstimationType(EstimationType.R_7).evaluate(sorted, 100 * p);
     }
 
-    /**
-     * The interval of Student's t for the mean: right for independent values of a normal law, and nearly right for the
-     * mean of many of any law.
-     *
-     * @param level such as 0.95
-     * @throws IllegalArgumentException if the level is out of range
-     * @throws IllegalStateException if there is one value only
-     */
+    /// The interval of Student's t for the mean: right for independent values of a normal law, and nearly right for the
+    /// mean of many of any law.
+    ///
+    /// @param level such as 0.95
+    /// @throws IllegalArgumentException if the level is out of range
+    /// @throws IllegalStateException if there is one value only
     public Interval tInterval(double level) {
         if (sorted.length < 2) {
             throw new IllegalStateException("an interval needs at least 2 values");
@@ -119,20 +111,18 @@ public final class Summary {
         return new Interval(mean - half, mean + half);
     }
 
-    /** How many standard errors an interval of that level reaches to each side. */
+    /// How many standard errors an interval of that level reaches to each side.
     static double studentT(double degreesOfFreedom, double level) {
         return new TDistribution(degreesOfFreedom).inverseCumulativeProbability((1 + level) / 2);
     }
 
-    /**
-     * The percentile interval of the bootstrap for the mean: quantiles of the means of samples drawn from these values,
-     * with replacement (B. Efron, R. J. Tibshirani, <i>An Introduction to the Bootstrap</i>, 1993, chapter 13).
-     *
-     * @param level such as 0.95
-     * @param samples number of samples, at least 1; 1000 or more are recommended
-     * @param seed of the random stream {@code summary-bootstrap}
-     * @throws IllegalArgumentException if a number is out of range
-     */
+    /// The percentile interval of the bootstrap for the mean: quantiles of the means of samples drawn from these
+    /// values, with replacement (B. Efron, R. J. Tibshirani, _An Introduction to the Bootstrap_, 1993, chapter 13).
+    ///
+    /// @param level such as 0.95
+    /// @param samples number of samples, at least 1; 1000 or more are recommended
+    /// @param seed of the random stream `summary-bootstrap`
+    /// @throws IllegalArgumentException if a number is out of range
     public Interval bootstrapInterval(double level, int samples, Seed seed) {
         if (samples < 1) {
             throw new IllegalArgumentException("the number of bootstrap samples must be positive: " + samples);

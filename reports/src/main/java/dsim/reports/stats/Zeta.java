@@ -1,15 +1,13 @@
 package dsim.reports.stats;
 
-/**
- * The Hurwitz zeta function &zeta;(s, a) = &Sigma;<sub>k &ge; 0</sub> (a + k)<sup>-s</sup> for s &gt; 1 and a &ge; ½.
- * Computed relative to its first term, as a<sup>s</sup>&zeta;(s, a), to avoid overflow and underflow.
- *
- * <p>Source: the Euler-Maclaurin formula, see F. Johansson, <i>Rigorous high-precision computation of the Hurwitz zeta
- * function and its derivatives</i>, Numerical Algorithms 69, 2015. Relative error about 10<sup>-14</sup>.
- */
+/// The Hurwitz zeta function ζ(s, a) = Σ<sub>k ≥ 0</sub> (a + k)<sup>-s</sup> for s &gt; 1 and a ≥ ½. Computed relative
+/// to its first term, as a<sup>s</sup>ζ(s, a), to avoid overflow and underflow.
+///
+/// Source: the Euler-Maclaurin formula, see F. Johansson, _Rigorous high-precision computation of the Hurwitz zeta
+/// function and its derivatives_, Numerical Algorithms 69, 2015. Relative error about 10<sup>-14</sup>.
 final class Zeta {
 
-    /** B(2j) / (2j)! for j from 1: Bernoulli's numbers over factorials. */
+    /// B(2j) / (2j)! for j from 1: Bernoulli's numbers over factorials.
     private static final double[] BERNOULLI = {
         1.0 / 12,
         -1.0 / 720,
@@ -21,22 +19,20 @@ final class Zeta {
         -3617.0 / 10670622842880000.0,
     };
 
-    /** Terms are added individually up to a + k = s + this value; the formula covers the rest. */
+    /// Terms are added individually up to a + k = s + this value; the formula covers the rest.
     private static final double FORMULA_FROM = 16;
 
-    /** The size relative to the first term below which terms are ignored. */
+    /// The size relative to the first term below which terms are ignored.
     private static final double NEGLIGIBLE = 1e-19;
 
     private final double s;
 
-    /** The coefficient of correction j: Bernoulli factor times s (s + 1) ... (s + 2j - 2). */
+    /// The coefficient of correction j: Bernoulli factor times s (s + 1) ... (s + 2j - 2).
     private final double[] corrections = new double[BERNOULLI.length];
 
-    /**
-     * Creates the function for a fixed s.
-     *
-     * @param s the exponent, above 1
-     */
+    /// Creates the function for a fixed s.
+    ///
+    /// @param s the exponent, above 1
     Zeta(double s) {
         this.s = s;
         double rising = s;
@@ -46,7 +42,7 @@ final class Zeta {
         }
     }
 
-    /** a<sup>s</sup>&zeta;(s, a): 1 or more. */
+    /// a<sup>s</sup>ζ(s, a): 1 or more.
     double relative(double a) {
         double sum = 0;
         double from = a;
@@ -68,17 +64,13 @@ final class Zeta {
         return from == a ? rest : sum + StrictMath.exp(s * StrictMath.log(a / from)) * rest;
     }
 
-    /**
-     * The mean and variance of ln(X/a), where X = a + k with probability proportional to (a + k)<sup>-s</sup>.
-     *
-     * @param mean the mean: positive, decreasing in s
-     * @param variance the variance, positive
-     */
+    /// The mean and variance of ln(X/a), where X = a + k with probability proportional to (a + k)<sup>-s</sup>.
+    ///
+    /// @param mean the mean: positive, decreasing in s
+    /// @param variance the variance, positive
     record LogMoments(double mean, double variance) {}
 
-    /**
-     * The moments of ln(X/a), from the first and second derivative of ln(a<sup>s</sup>&zeta;(s, a)) with respect to s.
-     */
+    /// The moments of ln(X/a), from the first and second derivative of ln(a<sup>s</sup>ζ(s, a)) with respect to s.
     LogMoments logMoments(double a) {
         double sum = 0;
         double sumOfLogs = 0;

@@ -3,12 +3,12 @@ package dsim.reports.table;
 import java.util.List;
 import java.util.Optional;
 
-/** A header in the last comment above the data, as NumPy writes it: {@code # peer,degree}. */
+/// A header in the last comment above the data, as NumPy writes it: `# peer,degree`.
 final class CommentedHeader {
 
     private CommentedHeader() {}
 
-    /** The text without the mark of that comment, if it names the columns. */
+    /// The text without the mark of that comment, if it names the columns.
     static String uncovered(String text, TableKind kind, TableOptions options) {
         String beginning = TableRows.beginning(text);
         List<String> lines = beginning.lines().toList();
@@ -31,7 +31,7 @@ final class CommentedHeader {
         return text.substring(0, at) + " " + text.substring(at + 1);
     }
 
-    /** Any sentence has blanks between its words, so with them all names must be known. */
+    /// Any sentence has blanks between its words, so with them all names must be known.
     private static boolean fits(TableRow names, Layout layout, TableKind kind) {
         return names.width() == layout.size()
                 && kind.namesIn(names) >= (layout.separator() == Separator.BLANKS ? names.filled() : 1)

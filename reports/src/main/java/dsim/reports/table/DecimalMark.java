@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** How numbers are written. The other mark, a blank or an apostrophe may separate thousands. */
+/// How numbers are written. The other mark, a blank or an apostrophe may separate thousands.
 public enum DecimalMark {
-    /** A decimal point, as in 1,234.5. */
+    /// A decimal point, as in 1,234.5.
     POINT('.', ','),
-    /** A decimal comma, as in 1.234,5. */
+    /// A decimal comma, as in 1.234,5.
     COMMA(',', '.');
 
     private static final int LENGTH_MAX = 400;
@@ -27,7 +27,7 @@ public enum DecimalMark {
                 + ")(?:[eE][+-]?[0-9]{1,3})?");
     }
 
-    /** A number as Java reads it; empty if the cell is not a number with this mark. */
+    /// A number as Java reads it; empty if the cell is not a number with this mark.
     public Optional<String> plain(String cell) {
         if (cell.length() > LENGTH_MAX) {
             return Optional.empty();
@@ -39,11 +39,9 @@ public enum DecimalMark {
                 : Optional.empty();
     }
 
-    /**
-     * Finds the decimal mark of some columns from their first number that can be read in only one way.
-     *
-     * @throws TableException if all marks may as well separate thousands
-     */
+    /// Finds the decimal mark of some columns from their first number that can be read in only one way.
+    ///
+    /// @throws TableException if all marks may as well separate thousands
     static DecimalMark of(DelimitedTable table, List<Integer> columns, String advice) {
         List<String> doubtful = new ArrayList<>();
         int line = 0;
@@ -73,10 +71,8 @@ public enum DecimalMark {
                         + COMMA.plain(first).orElseThrow() + " with a decimal comma: " + advice);
     }
 
-    /**
-     * Commas between cells go with decimal points, semicolons often do not, and a few marks among whole numbers suggest
-     * thousands.
-     */
+    /// Commas between cells go with decimal points, semicolons often do not, and a few marks among whole numbers
+    /// suggest thousands.
     private static boolean isPoint(List<String> doubtful, Separator separator, boolean areMostWhole) {
         return doubtful.stream().anyMatch(amount -> amount.contains(","))
                 ? separator == Separator.COMMA && areMostWhole

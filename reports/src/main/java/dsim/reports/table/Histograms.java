@@ -3,10 +3,8 @@ package dsim.reports.table;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/**
- * Tells a histogram, such as {@code degree,count}, from a table with a row for each node, such as {@code source,count}.
- * Both tables have a column of counts, so the other column decides.
- */
+/// Tells a histogram, such as `degree,count`, from a table with a row for each node, such as `source,count`. Both
+/// tables have a column of counts, so the other column decides.
 final class Histograms {
 
     private static final String VALUES =
@@ -20,11 +18,9 @@ final class Histograms {
 
     private Histograms() {}
 
-    /**
-     * A warning that the table may not be a histogram; empty if the name of the column says that it holds values.
-     *
-     * @throws TableException if the supposed values look like the names of nodes
-     */
+    /// A warning that the table may not be a histogram; empty if the name of the column says that it holds values.
+    ///
+    /// @throws TableException if the supposed values look like the names of nodes
     static Optional<String> doubt(DelimitedTable table, int value, int count) {
         if (table.columnsNamed(VALUES).contains(value)) {
             return Optional.empty();
@@ -41,7 +37,7 @@ final class Histograms {
         return Optional.of("dsim reads the table as a histogram of " + values + ". " + readings);
     }
 
-    /** Whether a column consists of ports, or of many whole numbers that nearly fill their range. */
+    /// Whether a column consists of ports, or of many whole numbers that nearly fill their range.
     private static boolean namesNodes(DelimitedTable table, int column) {
         TreeSet<Double> numbers = new TreeSet<>();
         for (TableRow row : table.raggedRows()) {

@@ -10,12 +10,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/**
- * The beginning of a table as it appears with one separator.
- *
- * @param titles the number of rows above the data that are not the header
- * @param body the first rows below them
- */
+/// The beginning of a table as it appears with one separator.
+///
+/// @param titles the number of rows above the data that are not the header
+/// @param body the first rows below them
 record Layout(Separator separator, int titles, Optional<TableRow> header, ImmutableList<TableRow> body) {
 
     private static final int TITLES_MAX = 30;
@@ -67,7 +65,7 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
                 : new Layout(separator, index, header, below);
     }
 
-    /** Whether the cell that the header lacks is an index. R quotes it, as it does the names. */
+    /// Whether the cell that the header lacks is an index. R quotes it, as it does the names.
     private static boolean haveRowNames(
             String text, Separator separator, TableRow names, List<TableRow> data, TableKind kind) {
         if (separator != Separator.COMMA && TableRow.areNumbered(data)) {
@@ -107,7 +105,7 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
                 + TimeUnits.ofColumn(unitCell).map(unit -> " (" + unit + ")").orElse("");
     }
 
-    /** The index of the first row of data. Details such as {@code Rows,10} above a header are not data. */
+    /// The index of the first row of data. Details such as `Rows,10` above a header are not data.
     private static int dataStart(List<TableRow> rows, TableKind kind) {
         List<TableRow> data = new ArrayList<>();
         int start = 0;
@@ -142,7 +140,7 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
                                         || row.cell(0).endsWith(":")));
     }
 
-    /** Columns without names are numbered from 0 by pandas, after the index. */
+    /// Columns without names are numbered from 0 by pandas, after the index.
     private static boolean isPandasHeader(TableRow row) {
         return row.cell(0).isEmpty()
                 && IntStream.range(1, row.width()).allMatch(i -> row.cell(i).equals(Integer.toString(i - 1)));
@@ -152,7 +150,7 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
         return TableRow.usualSize(body);
     }
 
-    /** Whether the header names several columns, and the rows have them. */
+    /// Whether the header names several columns, and the rows have them.
     boolean hasNamedColumns() {
         return size() > 1
                 && body.getFirst().cells().size() > 1

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells a list of numbers, whose line breaks mean nothing, from a table without a header. */
+/// Tells a list of numbers, whose line breaks mean nothing, from a table without a header.
 public final class NumberList {
 
-    /** Lines with this many numbers and no index are a wrapped list. */
+    /// Lines with this many numbers and no index are a wrapped list.
     private static final int WRAPPED = 8;
 
     private static final Pattern TIGHT_COMMA = Pattern.compile("[0-9],[0-9]");
@@ -20,7 +20,7 @@ public final class NumberList {
 
     private NumberList() {}
 
-    /** A list with a name before it or brackets around it, as Python and R write them, with blanks in their place. */
+    /// A list with a name before it or brackets around it, as Python and R write them, with blanks in their place.
     static Optional<String> unlabelled(String text) {
         Matcher label =
                 LABEL.matcher(Comments.removed(TableRows.beginning(text)).stripTrailing());
@@ -38,7 +38,7 @@ public final class NumberList {
         return isNoHeader && isList(list) ? Optional.of(list) : Optional.empty();
     }
 
-    /** Whether a text can only be a list. */
+    /// Whether a text can only be a list.
     public static boolean isList(String text) {
         String plain = TableRows.firstBlocks(new Comments().removedLazily(text));
         List<TableRow> rows = TableRows.sample(plain, Separator.ANY);
@@ -67,7 +67,7 @@ public final class NumberList {
                 && lines.stream().noneMatch(line -> EMPTY_CELL.matcher(line).find() || line.endsWith(";"));
     }
 
-    /** Whether each line is two plain numbers, whatever separates them. */
+    /// Whether each line is two plain numbers, whatever separates them.
     public static boolean isPairs(String text) {
         return TableRows.sample(Comments.removed(text), Separator.ANY).stream()
                 .allMatch(row -> row.width() == 2 && row.count(Cells::isNumber) == 2);

@@ -3,21 +3,17 @@ package dsim.reports.table;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * The header {@code 0} that pandas writes above a series without a name.
- *
- * <p>When pandas saves an unnamed column, it writes {@code 0} as the header. So dsim skips a {@code 0} in the first
- * line, provided that the column is not sorted and contains no other {@code 0}.
- */
+/// The header `0` that pandas writes above a series without a name.
+///
+/// When pandas saves an unnamed column, it writes `0` as the header. So dsim skips a `0` in the first line, provided
+/// that the column is not sorted and contains no other `0`.
 public final class SeriesHeader {
 
     private SeriesHeader() {}
 
-    /**
-     * A text with a name in place of that header.
-     *
-     * @param isHeader decides by the lines below a first line {@code 0} whether it is one
-     */
+    /// A text with a name in place of that header.
+    ///
+    /// @param isHeader decides by the lines below a first line `0` whether it is one
     public static String named(String text, Predicate<List<String>> isHeader) {
         if (!text.startsWith("0\n") && !text.startsWith("0\r")) {
             return text;

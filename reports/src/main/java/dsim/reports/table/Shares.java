@@ -7,10 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Recognizes a table of distinct degrees with their probabilities. No column of such a table is a sample, and the
- * number of nodes, on which the fit and its test depend, is lost.
- */
+/// Recognizes a table of distinct degrees with their probabilities. No column of such a table is a sample, and the
+/// number of nodes, on which the fit and its test depend, is lost.
 final class Shares {
 
     private static final String DEGREES = "(node|peer|vertex|in|out)?degrees?|deg|degreek";
@@ -19,18 +17,16 @@ final class Shares {
     private static final String ADVICE =
             " But the fit needs the degrees or their counts: list the degree of each node, or give the number of nodes with each degree and add --counts";
 
-    /** By how much rounded probabilities may miss a sum of 1. */
+    /// By how much rounded probabilities may miss a sum of 1.
     private static final double ROUNDING = 0.02;
 
     private Shares() {}
 
-    /**
-     * Refuses a table whose numbers are only degrees and their shares.
-     *
-     * @param isChosen whether the user has named a column; the first column must then be headed as degrees, since it
-     *     may also be ids
-     * @throws TableException if the table is such a distribution
-     */
+    /// Refuses a table whose numbers are only degrees and their shares.
+    ///
+    /// @param isChosen whether the user has named a column; the first column must then be headed as degrees, since it
+    ///     may also be ids
+    /// @throws TableException if the table is such a distribution
     static void refuse(DelimitedTable table, boolean isChosen) {
         // A column k may also number the rows, unless another heading such as P(k) names shares.
         ImmutableList<Integer> named =
@@ -56,10 +52,8 @@ final class Shares {
         return Iterables.all(table.raggedRows(), row -> seen.add(row.cell(column))) && seen.size() > 1;
     }
 
-    /**
-     * Shares add up to 1. Plain fractions need not if their heading names them, since they may be cumulative or
-     * incomplete.
-     */
+    /// Shares add up to 1. Plain fractions need not if their heading names them, since they may be cumulative or
+    /// incomplete.
     private static boolean areShares(DelimitedTable table, int column) {
         double sum = 0;
         boolean hasFraction = false;

@@ -1,13 +1,13 @@
 package dsim.reports.table;
 
-/** An error at a place in a table. */
+/// An error at a place in a table.
 public final class TableException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;
 
     private final String brief;
 
-    /** An error in a whole line. */
+    /// An error in a whole line.
     public TableException(int line, String reason) {
         super("line " + line + ": " + reason);
         brief = line + ":1 " + reason;
@@ -18,7 +18,7 @@ public final class TableException extends IllegalArgumentException {
         brief = line + ":" + column + " " + reason;
     }
 
-    /** The message as {@code LINE:COLUMN reason}. */
+    /// The message as `LINE:COLUMN reason`.
     public String brief() {
         return brief;
     }

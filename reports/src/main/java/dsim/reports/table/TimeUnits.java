@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The units of times in tables. */
+/// The units of times in tables.
 public final class TimeUnits {
 
     private static final ImmutableMap<String, String> SPELLINGS = ImmutableMap.of(
@@ -18,7 +18,7 @@ public final class TimeUnits {
 
     private TimeUnits() {}
 
-    /** The unit at the end of a column name such as {@code rtt (ms)}, {@code rtt_ms} or {@code rttMillis}. */
+    /// The unit at the end of a column name such as `rtt (ms)`, `rtt_ms` or `rttMillis`.
     public static Optional<String> ofColumn(String name) {
         String words = name.replaceAll("([a-z])([A-Z])", "$1 $2")
                 .toLowerCase(Locale.ROOT)

@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/**
- * Distinguishes rows such as {@code Total} and {@code Max} from data, in which the same words may be names.
- *
- * <p>In a column of ordinary words, such as a table of word counts, "sum" and "mean" count as totals only in the last
- * rows.
- */
+/// Distinguishes rows such as `Total` and `Max` from data, in which the same words may be names.
+///
+/// In a column of ordinary words, such as a table of word counts, "sum" and "mean" count as totals only in the last
+/// rows.
 final class Totals {
 
     private static final Pattern SURE = Pattern.compile("(Totals?|TOTALS?|(?i:(grand |sub)totals?)):?");
@@ -20,10 +18,10 @@ final class Totals {
     private static final Pattern ANY =
             Pattern.compile(USUAL + "|(?i:median|min|minimum|max|maximum|count|std|stdev|sd):?");
 
-    /** The first rows that have no such label. */
+    /// The first rows that have no such label.
     private final List<TableRow> others;
 
-    /** The line at which the totals at the end of the table begin. */
+    /// The line at which the totals at the end of the table begin.
     private final Supplier<Integer> start;
 
     Totals(List<TableRow> sample, Iterable<TableRow> rows) {
@@ -31,7 +29,7 @@ final class Totals {
         start = Suppliers.memoize(() -> start(rows));
     }
 
-    /** Among numbers, each such word labels a total. Among names, most of them do so only at the end. */
+    /// Among numbers, each such word labels a total. Among names, most of them do so only at the end.
     boolean contains(TableRow row) {
         return hasLabel(row, ANY)
                 && (hasLabel(row, SURE) || isAmongNumbers(labelColumn(row)) || row.line() >= start.get());

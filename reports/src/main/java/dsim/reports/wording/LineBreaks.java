@@ -7,11 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Decides at which spaces a line may end, in a terminal and on a page. A number stays with its unit, as in {@code 8.6
- * s}, and both sides of a comparison stay together, as in {@code α = 2.53}. The star of a footnote stays with its word.
- * So reports contain only plain spaces.
- */
+/// Decides at which spaces a line may end, in a terminal and on a page. A number stays with its unit, as in `8.6 s`,
+/// and both sides of a comparison stay together, as in `α = 2.53`. The star of a footnote stays with its word. So
+/// reports contain only plain spaces.
 public final class LineBreaks {
 
     private static final char NO_BREAK_SPACE = '\u00a0';
@@ -28,7 +26,7 @@ public final class LineBreaks {
 
     private LineBreaks() {}
 
-    /** Splits a text at the spaces at which a line may end. */
+    /// Splits a text at the spaces at which a line may end.
     public static List<String> split(String text) {
         List<String> parts = new ArrayList<>();
         int begin = 0;
@@ -42,7 +40,7 @@ public final class LineBreaks {
         return parts;
     }
 
-    /** Returns the position of the last space, up to {@code end}, at which a line may end; -1 if there is none. */
+    /// Returns the position of the last space, up to `end`, at which a line may end; -1 if there is none.
     public static int lastBefore(String text, int end) {
         int space = text.lastIndexOf(' ', end);
         while (space >= 0 && !mayBreakAt(text, space)) {
@@ -51,7 +49,7 @@ public final class LineBreaks {
         return space;
     }
 
-    /** Returns the text with a non-breaking space in place of each space at which a browser must not end a line. */
+    /// Returns the text with a non-breaking space in place of each space at which a browser must not end a line.
     public static String forBrowser(String text) {
         return split(text).stream()
                 .map(part -> part.replace(' ', NO_BREAK_SPACE))
@@ -72,12 +70,12 @@ public final class LineBreaks {
                 || (isNumber(word) && startsWithUnit(next));
     }
 
-    /** Whether a word is a number, perhaps after a sign or a bracket. A name such as {@code p3} is not a number. */
+    /// Whether a word is a number, perhaps after a sign or a bracket. A name such as `p3` is not a number.
     private static boolean isNumber(String word) {
         return !word.isEmpty() && DIGIT.matches(word.charAt(word.length() - 1)) && LETTER.matchesNoneOf(word);
     }
 
-    /** A word in capitals counts as a unit too: a currency such as USD, or a type of message such as ELECTION. */
+    /// A word in capitals counts as a unit too: a currency such as USD, or a type of message such as ELECTION.
     private static boolean startsWithUnit(String word) {
         int end = PART_OF_UNIT.negate().indexIn(word);
         String unit = end < 0 ? word : word.substring(0, end);

@@ -34,7 +34,7 @@ class ArrowPainterTest {
                 Optional.empty()));
     }
 
-    /** The line of the first or second node. */
+    /// The line of the first or second node.
     private static Element lane(Document svg, int index) {
         return elements(svg, "line").stream()
                 .filter(line -> number(line, "y1") == number(line, "y2"))

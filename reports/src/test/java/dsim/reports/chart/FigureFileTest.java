@@ -26,7 +26,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-/** A figure's file stands alone. */
+/// A figure's file stands alone.
 class FigureFileTest {
 
     private static final String MARKUP = "<b class=\"x\">R&D var(--c0)";
@@ -93,7 +93,7 @@ class FigureFileTest {
                         ImmutableList.of()));
     }
 
-    /** 600 pixels at 96 per inch are 159 mm: an A4 page less two margins of an inch. */
+    /// 600 pixels at 96 per inch are 159 mm: an A4 page less two margins of an inch.
     @ParameterizedTest
     @MethodSource("figures")
     void isWhiteAndAsWideAsTheTextOfAPage(Section figure) throws Exception {

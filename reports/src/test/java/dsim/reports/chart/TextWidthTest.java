@@ -12,13 +12,13 @@ class TextWidthTest {
         assertEquals(List.of("10 %", "loss,", "20 ms,", "α = 2.5"), TextWidth.wrap("10 % loss, 20 ms, α = 2.5", 12, 1));
     }
 
-    /** Chinese and Japanese characters are squares. */
+    /// Chinese and Japanese characters are squares.
     @Test
     void givesAnIdeographTheWidthOfTheFontSize() {
         assertEquals(200, TextWidth.of("図表", 100), 5);
     }
 
-    /** At size 100, a digit is 63 wide, and the ellipsis 98. */
+    /// At size 100, a digit is 63 wide, and the ellipsis 98.
     @Test
     void shortensTheMiddleOfATextThatIsTooWide() {
         assertEquals("0123456789", TextWidth.shortened("0123456789", 100, 631));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The oracle keeps a set of neighbours for each node. */
+/// The oracle keeps a set of neighbours for each node.
 class DegreeCounterTest {
 
     @ParameterizedTest
@@ -66,7 +66,7 @@ class DegreeCounterTest {
                         .toList());
     }
 
-    /** Names such as 7, 07 and 7x belong to different nodes. */
+    /// Names such as 7, 07 and 7x belong to different nodes.
     private static String name(int node) {
         return List.of("", "0", "").get(node % 3) + node / 3 + (node % 3 == 2 ? "x" : "");
     }

@@ -33,7 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One graph, written with any further columns in any position, gives its degrees or a refusal, and never other degrees. */
+/// One graph, written with any further columns in any position, gives its degrees or a refusal, and never other
+/// degrees.
 class FurtherColumnsLawTest {
 
     private record Edge(int source, int target) {}
@@ -46,7 +47,7 @@ class FurtherColumnsLawTest {
         assertTrue(refusedAmong(160, false) < 40);
     }
 
-    /** The sides share no node, so most tables that do not begin with them are refused. */
+    /// The sides share no node, so most tables that do not begin with them are refused.
     @Tag("proof")
     @Test
     void neverReadsAnotherBipartiteGraph() {
@@ -72,7 +73,7 @@ class FurtherColumnsLawTest {
         }
     }
 
-    /** The delays lie in the range of the shuffled names, so any two columns share values. */
+    /// The delays lie in the range of the shuffled names, so any two columns share values.
     @ParameterizedTest
     @ValueSource(strings = {"peer,delay,neighbour\n", "a,b,c\n", ""})
     void takesNoDelaysForTheNodesOfATree(String header) {
@@ -92,7 +93,7 @@ class FurtherColumnsLawTest {
         }
     }
 
-    /** Each new peer makes two links. So few rows show no other sign of a graph than the shared names. */
+    /// Each new peer makes two links. So few rows show no other sign of a graph than the shared names.
     @ParameterizedTest
     @CsvSource({"12, 5000, b", "20, 5000, b", "8, 10, delay", "12, 10, delay", "20, 10, rtt"})
     void takesNoDelaysForTheNodesOfASmallGraph(int peers, int delayMax, String heading) {
@@ -125,7 +126,7 @@ class FurtherColumnsLawTest {
         }
     }
 
-    /** Shuffled names hide the order in which the graph grew, and two nodes link to themselves. */
+    /// Shuffled names hide the order in which the graph grew, and two nodes link to themselves.
     @Test
     void takesNoDelaysForTheNodesOfAGraphWithLoops() {
         for (int seed = 1; seed <= 60; seed++) {
@@ -155,7 +156,7 @@ class FurtherColumnsLawTest {
         assertReadsFirstColumns(table);
     }
 
-    /** Each user asks once, and hardly any user also answers. The id of the request and two counts follow. */
+    /// Each user asks once, and hardly any user also answers. The id of the request and two counts follow.
     @Test
     void readsASparseGraphOfNamesWithoutAHeader() {
         Random random = new Random(1);
@@ -227,7 +228,7 @@ class FurtherColumnsLawTest {
                 degreesOf(levels()), degreesIn(read(header + levelsAs(layout)).tally()));
     }
 
-    /** By their values, the rows of such a tree equal the numbered rows of a sorted bipartite list. */
+    /// By their values, the rows of such a tree equal the numbered rows of a sorted bipartite list.
     @ParameterizedTest
     @CsvSource({
         "parent ms child, P W C",
@@ -269,7 +270,7 @@ class FurtherColumnsLawTest {
         assertThrows(AmbiguousEndsException.class, () -> read(table));
     }
 
-    /** A tree in which every tenth node has 20 children, and the other nodes have one. */
+    /// A tree in which every tenth node has 20 children, and the other nodes have one.
     private static List<Edge> levels() {
         List<Edge> edges = new ArrayList<>();
         for (int parent = 0; parent < 100; parent++) {
@@ -280,7 +281,7 @@ class FurtherColumnsLawTest {
         return edges;
     }
 
-    /** Writes a row for each edge, with the parent for P, the child for C and a random weight for each W. */
+    /// Writes a row for each edge, with the parent for P, the child for C and a random weight for each W.
     private static String levelsAs(String layout) {
         Random random = new Random(1);
         String rows = levels().stream()
@@ -336,7 +337,7 @@ class FurtherColumnsLawTest {
         assertThrows(IllegalArgumentException.class, () -> read(table));
     }
 
-    /** Weights or rounds in the range of a numbered side can pass for nodes. */
+    /// Weights or rounds in the range of a numbered side can pass for nodes.
     @Test
     void neverReadsAnotherNumberedBipartiteGraphInSilence() {
         for (int seed = 1; seed <= 20; seed++) {
@@ -364,14 +365,14 @@ class FurtherColumnsLawTest {
         assertTrue(read.doubt().isPresent(), read.summary());
     }
 
-    /** A bipartite graph whose sides are both numbered from 1. */
+    /// A bipartite graph whose sides are both numbered from 1.
     private static List<Edge> sidesFromOne(Random random) {
         return Stream.generate(() -> new Edge(1 + random.nextInt(90), popular(400, random)))
                 .limit(700)
                 .toList();
     }
 
-    /** Reads a table, and names its columns of nodes if it is refused. */
+    /// Reads a table, and names its columns of nodes if it is refused.
     private static GraphDegrees readOrName(String table, String source, String target) {
         try {
             return read(table);
@@ -390,7 +391,7 @@ class FurtherColumnsLawTest {
         assertTrue(refusedAmong(1000, false) < 250);
     }
 
-    /** Checks the law, and returns the number of refused tables. */
+    /// Checks the law, and returns the number of refused tables.
     private static int refusedAmong(int tables, boolean isBipartite) {
         List<String> misread = new ArrayList<>();
         int refused = 0;
@@ -412,7 +413,8 @@ class FurtherColumnsLawTest {
         return refused;
     }
 
-    /** A tree or a denser graph that grows by preferential or uniform attachment. Its edges may be shuffled, and listed in both directions. */
+    /// A tree or a denser graph that grows by preferential or uniform attachment. Its edges may be shuffled, and listed
+    /// in both directions.
     private static List<Edge> graph(Random random) {
         int nodes = 30 + random.nextInt(300);
         int links = 1 + random.nextInt(3);
@@ -440,7 +442,7 @@ class FurtherColumnsLawTest {
         return edges;
     }
 
-    /** Users who choose among items, of which a few are popular. */
+    /// Users who choose among items, of which a few are popular.
     private static List<Edge> bipartite(Random random) {
         int users = 30 + random.nextInt(200);
         int items = 30 + random.nextInt(200);
@@ -453,7 +455,7 @@ class FurtherColumnsLawTest {
         return (int) Math.pow(nodes, random.nextDouble());
     }
 
-    /** The header is missing, names the columns, or only numbers them. */
+    /// The header is missing, names the columns, or only numbers them.
     private static String table(List<Edge> edges, String prefix, Random random) {
         int rowsPerRound = 2 + random.nextInt(40);
         int heaviest = List.of(5, 20, 100, 1000).get(random.nextInt(4));

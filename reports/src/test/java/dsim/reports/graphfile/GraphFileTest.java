@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In the files of these tests, a tilde is a line break. A star has one node of degree 3 and three of degree 1. */
+/// In the files of these tests, a tilde is a line break. A star has one node of degree 3 and three of degree 1.
 class GraphFileTest {
 
     private static GraphDegrees read(String form, boolean isGraph) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The graphs are triangles, paths and stars, whose degrees are known. In these logs, a tilde is a line break. */
+/// The graphs are triangles, paths and stars, whose degrees are known. In these logs, a tilde is a line break.
 class LoggedLinksTest {
 
     private static GraphDegrees read(String log) {
@@ -29,7 +29,7 @@ class LoggedLinksTest {
         return links.degrees("from a test");
     }
 
-    /** The degree of each node, in ascending order. */
+    /// The degree of each node, in ascending order.
     private static List<Integer> degrees(GraphDegrees graph) {
         Tally tally = graph.tally();
         List<Integer> degrees = new ArrayList<>();
@@ -39,7 +39,7 @@ class LoggedLinksTest {
         return degrees;
     }
 
-    /** A triangle with one further node. In a form, # stands for the last digit of a port. */
+    /// A triangle with one further node. In a form, # stands for the last digit of a port.
     private static String triangleWithTail(String peer, String neighbour) {
         List<String> lines = new ArrayList<>();
         for (String ends : List.of("12", "23", "31", "41")) {
@@ -130,7 +130,7 @@ class LoggedLinksTest {
         assertTrue(read(triangleWithTail("p#", "p#.") + "~p4 knows p1").doubt().isPresent());
     }
 
-    /** A star with three leaves. Only a port belongs to the host before it. */
+    /// A star with three leaves. Only a port belongs to the host before it.
     @ParameterizedTest
     @ValueSource(
             strings = {

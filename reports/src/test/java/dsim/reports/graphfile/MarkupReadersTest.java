@@ -25,10 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests the readers of GraphML, GEXF, GML and DOT. In the files of these tests, a tilde is a line break. */
+/// Tests the readers of GraphML, GEXF, GML and DOT. In the files of these tests, a tilde is a line break.
 class MarkupReadersTest {
 
-    /** JGraphT writes the files, and counts the neighbours. */
+    /// JGraphT writes the files, and counts the neighbours.
     @ParameterizedTest
     @EnumSource(names = {"GRAPHML", "GEXF", "GML", "DOT"})
     void readWhatAnotherProgramHasWritten(GraphFormat format) {
@@ -169,7 +169,7 @@ class MarkupReadersTest {
                 .orElseThrow();
     }
 
-    /** All degrees in ascending order. */
+    /// All degrees in ascending order.
     private static String degrees(Tally tally) {
         return IntStream.range(0, tally.distinct())
                 .mapToObj(i -> ((int) tally.value(i) + " ").repeat((int) tally.count(i)))

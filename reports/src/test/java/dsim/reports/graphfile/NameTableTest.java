@@ -11,10 +11,10 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The oracle is a HashMap. */
+/// The oracle is a HashMap.
 class NameTableTest {
 
-    /** "Aa" and "BB" have the same hash, and so have all strings of 17 such parts. */
+    /// "Aa" and "BB" have the same hash, and so have all strings of 17 such parts.
     private static String colliding(int number) {
         return Integer.toBinaryString(number | (1 << 17)).replace("0", "Aa").replace("1", "BB");
     }

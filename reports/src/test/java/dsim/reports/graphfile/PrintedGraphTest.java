@@ -13,13 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The graph is a triangle of A, B and C, with the further edge from C to D. So its degrees are 2, 2, 3 and 1. A tilde is
- * a line break.
- */
+/// The graph is a triangle of A, B and C, with the further edge from C to D. So its degrees are 2, 2, 3 and 1. A tilde
+/// is a line break.
 class PrintedGraphTest {
 
-    /** The four nodes in each of the ways in which Python prints a name. */
+    /// The four nodes in each of the ways in which Python prints a name.
     private static final List<List<String>> NAMES = List.of(
             List.of("0", "1", "2", "3"),
             List.of("'p1'", "'p2'", "'p3'", "'p4'"),

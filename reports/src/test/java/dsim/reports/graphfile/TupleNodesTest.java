@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class TupleNodesTest {
 
-    /** NetworkX's write_adjlist lists each edge once, so the last node of a grid stands alone in its line. */
+    /// NetworkX's write_adjlist lists each edge once, so the last node of a grid stands alone in its line.
     @Test
     void aTupleAloneInItsLineIsANodeAmongOtherTuples() {
         String grid = """

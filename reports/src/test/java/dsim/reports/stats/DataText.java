@@ -5,12 +5,12 @@ import dsim.reports.table.NumberSample;
 import dsim.reports.table.TableException;
 import java.util.Optional;
 
-/** Parses a list of numbers, or a table with one column of them. {@code #} and {@code %} start a comment. */
+/// Parses a list of numbers, or a table with one column of them. `#` and `%` start a comment.
 public final class DataText {
 
     private DataText() {}
 
-    /** Thrown if the text is invalid. The message has a line for each error: {@code LINE:COLUMN} and the reason. */
+    /// Thrown if the text is invalid. The message has a line for each error: `LINE:COLUMN` and the reason.
     public static final class MistakesException extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -22,28 +22,24 @@ public final class DataText {
             this.count = count;
         }
 
-        /** The total number of errors, including those that are not in the message. */
+        /// The total number of errors, including those that are not in the message.
         public int count() {
             return count;
         }
     }
 
-    /**
-     * Parses a text into a tally of its values.
-     *
-     * @param areWhole whether values must be integers
-     * @throws MistakesException if the text contains anything but numbers &ge; 0, or no numbers
-     */
+    /// Parses a text into a tally of its values.
+    ///
+    /// @param areWhole whether values must be integers
+    /// @throws MistakesException if the text contains anything but numbers ≥ 0, or no numbers
     public static Tally values(String text, boolean areWhole) throws MistakesException {
         return read(text, false, areWhole);
     }
 
-    /**
-     * Reads lines with a value and its count. Counts of repeated values are added.
-     *
-     * @param areWhole whether values must be integers
-     * @throws MistakesException if a line has another format, or there are no lines
-     */
+    /// Reads lines with a value and its count. Counts of repeated values are added.
+    ///
+    /// @param areWhole whether values must be integers
+    /// @throws MistakesException if a line has another format, or there are no lines
     public static Tally counts(String text, boolean areWhole) throws MistakesException {
         return read(text, true, areWhole);
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With n samples, a true power law gets p = 0 once in n + 1 tests. So a test at the level 0.1 needs ten samples. */
+/// With n samples, a true power law gets p = 0 once in n + 1 tests. So a test at the level 0.1 needs ten samples.
 class FewSamplesTest {
 
     @ParameterizedTest

@@ -24,19 +24,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MeanIntervalTest {
 
-    /** Of a log-normal latency whose 99th percentile is 200 times its median. */
+    /// Of a log-normal latency whose 99th percentile is 200 times its median.
     private static final double SIGMA = 2.28;
 
     private static final int SAMPLES = 1000;
 
-    /** The share of samples whose interval may miss the mean, for the laws with which the manual admits a shortfall. */
+    /// The share of samples whose interval may miss the mean, for the laws with which the manual admits a shortfall.
     private static final Map<String, Double> MISSES_OF_HEAVY_TAILS =
             Map.of("skewed to the left", 0.12, "Pareto", 0.25, "latency", 0.3, "Cristian's error", 0.3);
 
-    /**
-     * The figures that the manual summarizes, for 10, 30, 100 and 400 runs. "94 % of 905" means that 905 samples got an interval, and that
-     * 94 % of these intervals contained the mean. "1.3×" is the median width, relative to Student's t interval.
-     */
+    /// The figures that the manual summarizes, for 10, 30, 100 and 400 runs. "94 % of 905" means that 905 samples got
+    /// an interval, and that 94 % of these intervals contained the mean. "1.3×" is the median width, relative to
+    /// Student's t interval.
     private static final String COVERAGE = """
             | normal | 97 % of 989, 1.0× | 94 % of 1000, 1.0× | 94 % of 1000, 1.0× | 95 % of 1000, 1.0× |
             | rare event | 100 % of 191, 1.0× | 100 % of 447, 1.3× | 100 % of 856, 1.3× | 97 % of 1000, 1.4× |
@@ -51,7 +50,7 @@ class MeanIntervalTest {
             | Cristian's error | 46 % of 332, 1.6× | 78 % of 930, 2.1× | 87 % of 998, 1.8× | 89 % of 1000, 1.8× |
             """;
 
-    /** A distribution with its mean in closed form. */
+    /// A distribution with its mean in closed form.
     record Law(String name, Kind kind, double mean, ToDoubleFunction<Random> draw) {
 
         double[] sample(Random random, int n) {
@@ -147,7 +146,8 @@ class MeanIntervalTest {
                 MeanInterval.of(runs, Kind.AMOUNT, 3).interval().orElseThrow().high() < runs.max());
     }
 
-    /** For exponential values, 2n times the ratio of the sample's mean to the true mean is chi-squared with 2n degrees of freedom. */
+    /// For exponential values, 2n times the ratio of the sample's mean to the true mean is chi-squared with 2n degrees
+    /// of freedom.
     @ParameterizedTest
     @ValueSource(ints = {50, 100, 101, 1000})
     void comesCloseToTheExactBoundOfExponentialValues(int n) {
@@ -163,7 +163,7 @@ class MeanIntervalTest {
         assertTrue(high > runs.tInterval(0.95).high());
     }
 
-    /** An election takes 10 to 20 ms, and 1.5 s more if a message is lost. */
+    /// An election takes 10 to 20 ms, and 1.5 s more if a message is lost.
     @Tag("proof")
     @ParameterizedTest
     @ValueSource(doubles = {0.002, 0.02, 0.1, 0.4})
@@ -222,7 +222,7 @@ class MeanIntervalTest {
                 covering >= 0.93 * given.size(), law.name() + ", " + where + ": " + covering + " of " + given.size());
     }
 
-    /** Clopper and Pearson: without a hit in n trials, the upper bound p has (1 - p)^n = 0.025. */
+    /// Clopper and Pearson: without a hit in n trials, the upper bound p has (1 - p)^n = 0.025.
     @Test
     void boundsAShareThatWasAlwaysZero() {
         Interval interval = MeanInterval.of(Summary.of(new double[30]), Kind.SHARE)

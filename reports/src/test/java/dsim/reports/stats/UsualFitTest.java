@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UsualFitTest {
 
-    /** The exponents are the output of Python's package powerlaw 1.4.6. */
+    /// The exponents are the output of Python's package powerlaw 1.4.6.
     @ParameterizedTest
     @CsvSource({
         "1 2 2 3, 8.398910387129295, 3.36497691410348",

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A table of many blocks has the rows that were written, wherever its blocks end. */
+/// A table of many blocks has the rows that were written, wherever its blocks end.
 class LongTableTest {
 
     private static final int ROWS = 4000;

@@ -158,7 +158,7 @@ class NumberSampleTest {
         assertTrue(message.contains("--column"), message);
     }
 
-    /** A header, and the rows {@code first,1}, {@code first + step,2} and so on, in descending order. */
+    /// A header, and the rows `first,1`, `first + step,2` and so on, in descending order.
     private static String table(String header, int first, int step, int rows) {
         StringBuilder text = new StringBuilder(header);
         for (int row = rows - 1; row >= 0; row--) {

@@ -48,7 +48,7 @@ class SavedTextTest {
         assertEquals(List.of(3, 2), refusedAt(Bytes.concat("1 2\r2 3\r".getBytes(UTF_8), "3 4\r".getBytes(UTF_16LE))));
     }
 
-    /** After a valid U+FFFD: a stray byte, a character that is cut off, and both orders of a stray byte and NUL. */
+    /// After a valid U+FFFD: a stray byte, a character that is cut off, and both orders of a stray byte and NUL.
     @ParameterizedTest
     @ValueSource(
             strings = {"efbfbd0a41e942", "efbfbd0a41c3", "efbfbd0a41e90a00", "efbfbd0a41000ae9", "fffefdff0a00410042"})

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A sentence and a table show the same p-value, which is never zero. */
+/// A sentence and a table show the same p-value, which is never zero.
 class PValueTest {
 
     @ParameterizedTest

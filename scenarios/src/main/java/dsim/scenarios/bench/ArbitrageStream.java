@@ -16,15 +16,13 @@ import org.jgrapht.alg.shortestpath.NegativeCycleDetectedException;
 import org.jgrapht.graph.DefaultWeightedEdge;
 import org.jgrapht.graph.SimpleDirectedWeightedGraph;
 
-/**
- * Arbitrage detection in a stream of quotes: N currencies, each pair quoted in both directions with a spread of 0.1 %,
- * one datagram of 50 quotes per millisecond; one pair in a thousand is 1 % off. Each datagram is followed by a search
- * for a negative cycle. The baseline updates a JGraphT graph and runs its Bellman-Ford from an additional source
- * vertex; its quotes do not expire.
- */
+/// Arbitrage detection in a stream of quotes: N currencies, each pair quoted in both directions with a spread of 0.1 %,
+/// one datagram of 50 quotes per millisecond; one pair in a thousand is 1 % off. Each datagram is followed by a search
+/// for a negative cycle. The baseline updates a JGraphT graph and runs its Bellman-Ford from an additional source
+/// vertex; its quotes do not expire.
 final class ArbitrageStream implements Workload.Execution {
 
-    /** The number of datagrams between two reads of the clock, which is coarse. */
+    /// The number of datagrams between two reads of the clock, which is coarse.
     private static final int DATAGRAMS = 5000;
 
     private static final int DATAGRAMS_MIN = 20;
@@ -38,7 +36,7 @@ final class ArbitrageStream implements Workload.Execution {
     private static final QuoteRules RULES =
             new QuoteRules(Duration.ofMillis(1500), 1e-12, QuoteRules.Inverse.UNLESS_QUOTED);
 
-    /** A detector that receives quotes. */
+    /// A detector that receives quotes.
     private interface Detector {
         void detect(List<Quote> datagram, long nowMicros);
     }
@@ -70,7 +68,7 @@ final class ArbitrageStream implements Workload.Execution {
         quoteAll(size);
     }
 
-    /** Quotes every pair once to fill the table. */
+    /// Quotes every pair once to fill the table.
     private void quoteAll(int size) {
         List<Quote> all = new ArrayList<>();
         for (int base = 0; base < size; base++) {

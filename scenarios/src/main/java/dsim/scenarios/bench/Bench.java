@@ -25,54 +25,54 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jgrapht.Graph;
 
-/**
- * Runs workloads on all their engines, alternating between the engines, each measurement in a new process. All engines
- * perform the same number of operations. Compare the ratios within one call: absolute times depend on the machine.
- *
- * @param rounds the number of measurements of each engine; at least 1
- * @param seconds the CPU time of a measurement of the first engine, after a warm-up of at least three times that;
- *     positive
- * @param other the jar of another build of dsim, with which commands are compared
- */
+/// Runs workloads on all their engines, alternating between the engines, each measurement in a new process. All engines
+/// perform the same number of operations. Compare the ratios within one call: absolute times depend on the machine.
+///
+/// @param rounds the number of measurements of each engine; at least 1
+/// @param seconds the CPU time of a measurement of the first engine, after a warm-up of at least three times that;
+///     positive
+/// @param other the jar of another build of dsim, with which commands are compared
 public record Bench(int rounds, double seconds, Optional<Path> other) {
 
-    /**
-     * The JVM options of all engines except whole commands: a young generation that fits the cache, a garbage collector
-     * without background threads, and memory that is allocated in advance, in large pages if available.
-     */
+    /// The JVM options of all engines except whole commands: a young generation that fits the cache, a garbage
+    /// collector without background threads, and memory that is allocated in advance, in large pages if available.
     private static final ImmutableList<String> JVM = ImmutableList.of(
-            "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseSerialGC", "-Xmn64m", "-Xms2g", "-Xmx8g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages");
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseSerialGC",
+            "-Xmn64m",
+            "-Xms2g",
+            "-Xmx8g",
+            "-XX:+AlwaysPreTouch",
+            "-XX:+UseTransparentHugePages");
 
-    /** Checks the ranges. */
+    /// Checks the ranges.
     public Bench {
         if (rounds < 1 || !(seconds > 0)) {
             throw new IllegalArgumentException("rounds and duration must be positive");
         }
     }
 
-    /**
-     * The result of a workload at a size.
-     *
-     * @param samples the measurements of each engine, one for each round
-     */
+    /// The result of a workload at a size.
+    ///
+    /// @param samples the measurements of each engine, one for each round
     public record Result(Workload workload, int size, ImmutableListMultimap<Engine, Sample> samples) {
 
-        /** The median of a value over the rounds. */
+        /// The median of a value over the rounds.
         public double median(Engine engine, ToDoubleFunction<Sample> value) {
             return Bench.median(samples.get(engine).stream().mapToDouble(value));
         }
 
-        /** Whether there is a baseline to compare with. */
+        /// Whether there is a baseline to compare with.
         public boolean hasBaseline() {
             return samples.containsKey(Engine.BASELINE);
         }
 
-        /** The speedup of an engine over the baseline: the median of the rounds. */
+        /// The speedup of an engine over the baseline: the median of the rounds.
         public double ratio(Engine engine) {
             return Bench.median(ratios(engine));
         }
 
-        /** The speedup in each round. */
+        /// The speedup in each round.
         public DoubleStream ratios(Engine engine) {
             return IntStream.range(0, samples.get(engine).size())
                     .mapToDouble(
@@ -81,28 +81,22 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
         }
     }
 
-    /**
-     * The memory footprint of a run.
-     *
-     * @param bytesPerNode the memory of the engine per idle node
-     * @param bytesOfAlgorithm the memory of the algorithm per idle node: address, name, factory and actor
-     * @param bytesPerMessage the memory of the engine per message in flight
-     */
+    /// The memory footprint of a run.
+    ///
+    /// @param bytesPerNode the memory of the engine per idle node
+    /// @param bytesOfAlgorithm the memory of the algorithm per idle node: address, name, factory and actor
+    /// @param bytesPerMessage the memory of the engine per message in flight
     public record Memory(int nodes, double bytesPerNode, double bytesOfAlgorithm, double bytesPerMessage) {}
 
-    /**
-     * The scalability of independent parallel runs.
-     *
-     * @param times the throughput relative to a single thread
-     */
+    /// The scalability of independent parallel runs.
+    ///
+    /// @param times the throughput relative to a single thread
     public record Parallel(int threads, double times) {}
 
-    /**
-     * Measures one workload at one size.
-     *
-     * @throws IOException if a process cannot be started or fails
-     * @throws InterruptedException if the thread is interrupted meanwhile
-     */
+    /// Measures one workload at one size.
+    ///
+    /// @throws IOException if a process cannot be started or fails
+    /// @throws InterruptedException if the thread is interrupted meanwhile
     public Result measure(Workload workload, int size) throws IOException, InterruptedException {
         ImmutableListMultimap.Builder<Engine, Sample> samples = ImmutableListMultimap.builder();
         long operations = 0;
@@ -126,7 +120,7 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
         return new Result(workload, size, samples.build());
     }
 
-    /** The system properties that name the programs to measure. */
+    /// The system properties that name the programs to measure.
     private ImmutableList<String> programs() {
         ImmutableList.Builder<String> options = ImmutableList.builder();
         Optional.ofNullable(System.getProperty(CommandCalls.LAUNCHER))
@@ -138,12 +132,10 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
         return options.build();
     }
 
-    /**
-     * Measures the memory of a run with this number of nodes.
-     *
-     * @throws IOException if the process cannot be started or fails
-     * @throws InterruptedException if the thread is interrupted meanwhile
-     */
+    /// Measures the memory of a run with this number of nodes.
+    ///
+    /// @throws IOException if the process cannot be started or fails
+    /// @throws InterruptedException if the thread is interrupted meanwhile
     public Memory memory(int nodes) throws IOException, InterruptedException {
         List<String> bytes = Splitter.on(' ').splitToList(run(JVM, Footprint.class, Integer.toString(nodes)));
         return new Memory(
@@ -153,12 +145,10 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
                 Double.parseDouble(bytes.get(2)));
     }
 
-    /**
-     * Measures parallel runs with this number of nodes, one per processor.
-     *
-     * @throws IOException if the process cannot be started or fails
-     * @throws InterruptedException if the thread is interrupted meanwhile
-     */
+    /// Measures parallel runs with this number of nodes, one per processor.
+    ///
+    /// @throws IOException if the process cannot be started or fails
+    /// @throws InterruptedException if the thread is interrupted meanwhile
     public Parallel seeds(int nodes) throws IOException, InterruptedException {
         int threads = Runtime.getRuntime().availableProcessors();
         String times =
@@ -170,7 +160,7 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
         return Quantiles.median().computeInPlace(values.toArray());
     }
 
-    /** The last line of the output of a new process, which has a working directory of its own. */
+    /// The last line of the output of a new process, which has a working directory of its own.
     private static String run(ImmutableList<String> options, Class<?> main, String... arguments)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
@@ -199,7 +189,7 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
         }
     }
 
-    /** The class path of the new processes: one jar, or the directories of the build. */
+    /// The class path of the new processes: one jar, or the directories of the build.
     private static String classPath() {
         Stream<String> needed = Stream.of(
                         BenchmarkFork.class,

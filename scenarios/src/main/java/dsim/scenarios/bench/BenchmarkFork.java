@@ -1,27 +1,23 @@
 package dsim.scenarios.bench;
 
-/**
- * Measures one workload on one engine, as the main class of a new process: CPU time per operation after warm-up,
- * including garbage collection, of the fastest round. Other programs on the machine make rounds slower, never faster.
- */
+/// Measures one workload on one engine, as the main class of a new process: CPU time per operation after warm-up,
+/// including garbage collection, of the fastest round. Other programs on the machine make rounds slower, never faster.
 public final class BenchmarkFork {
 
-    /** The measurement lasts until the two fastest rounds differ by at most this share. */
+    /// The measurement lasts until the two fastest rounds differ by at most this share.
     private static final double AGREEMENT = 0.05;
 
     private static final int ROUNDS_MIN = 4;
     private static final int ROUNDS_MAX = 10;
 
-    /** The minimum duration of the warm-up, relative to the duration of a round. */
+    /// The minimum duration of the warm-up, relative to the duration of a round.
     private static final int WARM_UP = 3;
 
     private BenchmarkFork() {}
 
-    /**
-     * Prints a {@link Sample}.
-     *
-     * @param args workload, engine, size, operations of a round (0: as many as fit into the time), seconds of a round
-     */
+    /// Prints a [Sample].
+    ///
+    /// @param args workload, engine, size, operations of a round (0: as many as fit into the time), seconds of a round
     public static void main(String[] args) {
         Workload.Execution execution =
                 Workload.valueOf(args[0]).start(Engine.valueOf(args[1]), Integer.parseInt(args[2]));
@@ -39,7 +35,7 @@ public final class BenchmarkFork {
         System.out.println(fastest.text());
     }
 
-    /** Executes at least that many operations, for at least that long. */
+    /// Executes at least that many operations, for at least that long.
     private static Sample round(Workload.Execution execution, long operationsMin, double seconds) {
         long operations = 0;
         long nanos = 0;

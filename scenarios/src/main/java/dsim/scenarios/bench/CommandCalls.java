@@ -9,29 +9,27 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A command as users call it: each call is a new process, and does everything that the command does: checks, metrics,
- * digest, report and record. The baseline is another build of the program.
- */
+/// A command as users call it: each call is a new process, and does everything that the command does: checks, metrics,
+/// digest, report and record. The baseline is another build of the program.
 final class CommandCalls implements Workload.Execution {
 
-    /** The system property with the jar of the other build. */
+    /// The system property with the jar of the other build.
     static final String OTHER_BUILD = "dsim.bench.other";
 
-    /** The system property with the launcher that has started this program; absent if it runs without. */
+    /// The system property with the launcher that has started this program; absent if it runs without.
     static final String LAUNCHER = "dsim.program";
 
     private static final Path COLLECTIONS = Path.of("gc.log");
     private static final String LOG_COLLECTIONS = "-Xlog:gc:file=" + COLLECTIONS;
 
-    /** A collection and its duration. */
+    /// A collection and its duration.
     private static final Pattern PAUSE = Pattern.compile("Pause .* ([0-9.]+)ms");
 
     private static final Path FILE = Path.of("bench.yaml");
     private static final String NO_VARIATIONS = "--no-variations";
     private static final int TEN_THOUSAND = 10_000;
 
-    /** The leader of a group crashes; all higher nodes answer the election. */
+    /// The leader of a group crashes; all higher nodes answer the election.
     private static final String ELECTION = """
         stop: {at: 12s}
         network: {latency: 5ms..20ms}
@@ -66,7 +64,7 @@ final class CommandCalls implements Workload.Execution {
         this.mayFindFailure = arguments.getFirst().matches("hunt|grade");
     }
 
-    /** Runs {@code gossip-ten-thousand} for that size, and an election among all nodes for any other. */
+    /// Runs `gossip-ten-thousand` for that size, and an election among all nodes for any other.
     static CommandCalls run(Engine engine, int nodes) {
         return new CommandCalls(
                 engine,
@@ -75,7 +73,7 @@ final class CommandCalls implements Workload.Execution {
                 1);
     }
 
-    /** Sweeps over an election of five nodes with that many seeds. */
+    /// Sweeps over an election of five nodes with that many seeds.
     static CommandCalls sweep(Engine engine, int runs) {
         return new CommandCalls(
                 engine, ImmutableList.of("sweep", election(5), "--seeds", "1.." + runs, "--fresh"), runs);
@@ -128,7 +126,7 @@ final class CommandCalls implements Workload.Execution {
         return new CommandCalls(engine, ImmutableList.of("run", write(FILE, scenario)), 1);
     }
 
-    /** A file of the example that this build creates. */
+    /// A file of the example that this build creates.
     private static String example(Engine engine, String file) {
         new CommandCalls(engine, ImmutableList.of("new", "python", "lab"), 1).advance();
         return "lab/" + file;
@@ -182,7 +180,7 @@ final class CommandCalls implements Workload.Execution {
         return ProcessTimes.ofChildren();
     }
 
-    /** The duration of the collections. */
+    /// The duration of the collections.
     @Override
     public long collectionNanos() {
         return (long) (collectionMillis * 1e6);

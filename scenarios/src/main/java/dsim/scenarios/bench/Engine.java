@@ -1,18 +1,15 @@
 package dsim.scenarios.bench;
 
-/** A simulation engine that is measured. */
+/// A simulation engine that is measured.
 public enum Engine {
 
-    /**
-     * Typed event objects in a {@link java.util.PriorityQueue}, with the same network arithmetic; or another build of
-     * dsim.
-     */
+    /// Typed event objects in a [java.util.PriorityQueue], with the same network arithmetic; or another build of dsim.
     BASELINE("baseline"),
 
-    /** dsim through its public API, without sinks. */
+    /// dsim through its public API, without sinks.
     DSIM("dsim"),
 
-    /** dsim with the digest of all events, as in {@code run}. */
+    /// dsim with the digest of all events, as in `run`.
     DSIM_DIGEST("dsim+digest");
 
     private final String word;
@@ -21,7 +18,7 @@ public enum Engine {
         this.word = word;
     }
 
-    /** The name in tables and JSON. */
+    /// The name in tables and JSON.
     public String word() {
         return word;
     }

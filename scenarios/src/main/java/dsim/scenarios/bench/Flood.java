@@ -9,11 +9,9 @@ import dsim.random.StreamKey;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
-/**
- * Gossip by flooding on a random graph: each node links to four random nodes, so the mean degree is 8. Ten nodes start
- * a rumour each; a node forwards each new rumour to all neighbours. Latency is 1 ms + exponential with mean 9 ms,
- * without loss.
- */
+/// Gossip by flooding on a random graph: each node links to four random nodes, so the mean degree is 8. Ten nodes start
+/// a rumour each; a node forwards each new rumour to all neighbours. Latency is 1 ms + exponential with mean 9 ms,
+/// without loss.
 final class Flood implements Workload.Execution {
 
     private static final int LINKS_DRAWN = 4;
@@ -23,7 +21,7 @@ final class Flood implements Workload.Execution {
     private static final long MEAN_NANOS = 9_000_000;
     private static final long LONG_ENOUGH = 10_000_000_000L;
 
-    /** Messages between the nodes. */
+    /// Messages between the nodes.
     sealed interface Message {
         record Rumour(int number) implements Message {}
     }

@@ -12,15 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Measures three sizes in bytes: the engine's memory per idle node, the algorithm's memory per idle node (address,
- * name, factory, actor), and the engine's memory per message in flight.
- */
+/// Measures three sizes in bytes: the engine's memory per idle node, the algorithm's memory per idle node (address,
+/// name, factory, actor), and the engine's memory per message in flight.
 public final class Footprint {
 
     private static final int MESSAGES = 4;
 
-    /** A shared message, so that only the memory of the engine is measured. */
+    /// A shared message, so that only the memory of the engine is measured.
     private static final Message.Nothing NOTHING = new Message.Nothing();
 
     sealed interface Message {
@@ -31,7 +29,7 @@ public final class Footprint {
         NOTHING
     }
 
-    /** An actor that is its own factory, and is therefore allocated before the engine. */
+    /// An actor that is its own factory, and is therefore allocated before the engine.
     private static final class Idle implements ActorFactory<Message, Wait>, Actor<Message, Wait> {
         private final Address to;
         private final boolean sends;
@@ -61,11 +59,9 @@ public final class Footprint {
 
     private Footprint() {}
 
-    /**
-     * Prints the three results.
-     *
-     * @param args the number of nodes
-     */
+    /// Prints the three results.
+    ///
+    /// @param args the number of nodes
     public static void main(String[] args) {
         int size = Integer.parseInt(args[0]);
         double idle = engine(size, false);
@@ -74,14 +70,14 @@ public final class Footprint {
         System.out.println((idle - algorithm) + " " + algorithm + " " + (sending - idle) / MESSAGES);
     }
 
-    /** The memory of the algorithm per node. */
+    /// The memory of the algorithm per node.
     private static double algorithm(int size) {
         long before = used();
         Object held = cast(Worlds.ofSize(size, 1_000_000, 1_000_000, 0).addresses(), false);
         return perNode(before, size, held);
     }
 
-    /** The memory of engine and algorithm per node. */
+    /// The memory of engine and algorithm per node.
     private static double engine(int size, boolean sends) {
         long before = used();
         Object held = simulation(size, sends);

@@ -6,7 +6,7 @@ import dsim.random.StreamKey;
 import dsim.sim.queue.EventQueue;
 import java.util.PriorityQueue;
 
-/** The hold model for event queues. Increments are precomputed, so that only the queue is measured. */
+/// The hold model for event queues. Increments are precomputed, so that only the queue is measured.
 final class Hold implements Workload.Execution {
 
     private static final int STEPS = 100_000;

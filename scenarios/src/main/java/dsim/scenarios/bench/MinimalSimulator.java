@@ -5,13 +5,11 @@ import dsim.random.Seed;
 import dsim.random.StreamKey;
 import java.util.PriorityQueue;
 
-/**
- * A minimal discrete event simulator: typed event objects in a PriorityQueue, ordered by time and sequence number. Loss
- * and latency are drawn by the same functions as in dsim's network.
- */
+/// A minimal discrete event simulator: typed event objects in a PriorityQueue, ordered by time and sequence number.
+/// Loss and latency are drawn by the same functions as in dsim's network.
 final class MinimalSimulator {
 
-    /** A simulated node. */
+    /// A simulated node.
     interface Node {
         void onMessage(Node from, Object message);
 
@@ -54,7 +52,7 @@ final class MinimalSimulator {
         }
     }
 
-    /** A pending timer. */
+    /// A pending timer.
     static final class Timer extends Event {
         private final Node node;
         final Object value;
@@ -66,7 +64,7 @@ final class MinimalSimulator {
             this.value = value;
         }
 
-        /** Cancels the timer. It stays in the queue and is ignored when it is due. */
+        /// Cancels the timer. It stays in the queue and is ignored when it is due.
         void cancel() {
             cancelled = true;
         }

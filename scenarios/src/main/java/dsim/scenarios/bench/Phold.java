@@ -9,10 +9,8 @@ import dsim.random.StreamKey;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 
-/**
- * The PHOLD benchmark (R. Fujimoto, 1990) over a network: latency 1 ms + exponential with mean 9 ms, 1 % loss. Each
- * node sends a new message every 250 ms to replace lost ones.
- */
+/// The PHOLD benchmark (R. Fujimoto, 1990) over a network: latency 1 ms + exponential with mean 9 ms, 1 % loss. Each
+/// node sends a new message every 250 ms to replace lost ones.
 final class Phold {
 
     private static final int IN_FLIGHT = 4;
@@ -22,7 +20,7 @@ final class Phold {
     private static final long RESEND_NANOS = 250_000_000;
     private static final long STEPS = 200_000;
 
-    /** Messages between the nodes. */
+    /// Messages between the nodes.
     sealed interface Message {
         record Job(int hops, int origin) implements Message {}
     }

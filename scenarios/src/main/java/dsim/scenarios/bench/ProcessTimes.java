@@ -9,7 +9,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The processor time that this process and its children have used so far, in nanoseconds. */
+/// The processor time that this process and its children have used so far, in nanoseconds.
 final class ProcessTimes {
 
     private static final Path THREADS = Path.of("/proc/self/task");
@@ -17,7 +17,7 @@ final class ProcessTimes {
     private static final Splitter WORDS = Splitter.on(' ');
     private static final long NANOS_PER_TICK = 10_000_000;
 
-    /** The positions of processor times in the status, after the name. */
+    /// The positions of processor times in the status, after the name.
     private static final int KERNEL = 12;
 
     private static final int USER_OF_CHILDREN = 13;
@@ -32,7 +32,7 @@ final class ProcessTimes {
         return PROCESS.getProcessCpuTime();
     }
 
-    /** The time of the thread that collects garbage; 0 if the system does not report it. */
+    /// The time of the thread that collects garbage; 0 if the system does not report it.
     static long collection() {
         if (!Files.isDirectory(THREADS)) {
             return 0;
@@ -49,17 +49,17 @@ final class ProcessTimes {
         }
     }
 
-    /** The time in the kernel; 0 if the system does not report it. */
+    /// The time in the kernel; 0 if the system does not report it.
     static long kernel() {
         return ticks(KERNEL);
     }
 
-    /** The time of all children that have ended; elapsed time if the system does not report it. */
+    /// The time of all children that have ended; elapsed time if the system does not report it.
     static long ofChildren() {
         return Files.exists(STATUS) ? ticks(USER_OF_CHILDREN) + ticks(KERNEL_OF_CHILDREN) : System.nanoTime();
     }
 
-    /** The time of all children in the kernel; 0 if the system does not report it. */
+    /// The time of all children in the kernel; 0 if the system does not report it.
     static long kernelOfChildren() {
         return ticks(KERNEL_OF_CHILDREN);
     }

@@ -8,21 +8,17 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/**
- * Measures the parallel speedup of independent runs, as in a sweep over seeds. Uses wall-clock time, so the machine
- * should be idle.
- */
+/// Measures the parallel speedup of independent runs, as in a sweep over seeds. Uses wall-clock time, so the machine
+/// should be idle.
 public final class Seeds {
 
     private static final int ROUNDS = 3;
 
     private Seeds() {}
 
-    /**
-     * Prints the speedup, measured with digests enabled.
-     *
-     * @param args nodes per run, number of threads, seconds of each measurement
-     */
+    /// Prints the speedup, measured with digests enabled.
+    ///
+    /// @param args nodes per run, number of threads, seconds of each measurement
     public static void main(String[] args) throws InterruptedException, ExecutionException {
         int size = Integer.parseInt(args[0]);
         int threads = Integer.parseInt(args[1]);
@@ -41,7 +37,7 @@ public final class Seeds {
         System.out.println(best / bestOfOne);
     }
 
-    /** The total number of operations per second, with one thread per run. */
+    /// The total number of operations per second, with one thread per run.
     private static double rate(List<Workload.Execution> runs, double seconds)
             throws InterruptedException, ExecutionException {
         ExecutorService threads = Executors.newFixedThreadPool(runs.size());

@@ -2,10 +2,10 @@ package dsim.scenarios.bench;
 
 import java.util.function.LongConsumer;
 
-/** Advances the virtual time of a workload, and counts the operations meanwhile. */
+/// Advances the virtual time of a workload, and counts the operations meanwhile.
 final class SteppedExecution implements Workload.Execution {
 
-    /** Counts the operations of all nodes. */
+    /// Counts the operations of all nodes.
     static final class Counter {
         long count;
     }
@@ -15,12 +15,10 @@ final class SteppedExecution implements Workload.Execution {
     private final long stepNanos;
     private long until;
 
-    /**
-     * Creates a workload.
-     *
-     * @param run advances virtual time to an instant in nanoseconds
-     * @param begin the instant from which operations are measured
-     */
+    /// Creates a workload.
+    ///
+    /// @param run advances virtual time to an instant in nanoseconds
+    /// @param begin the instant from which operations are measured
     SteppedExecution(Counter operations, LongConsumer run, long stepNanos, long begin) {
         this.operations = operations;
         this.run = run;

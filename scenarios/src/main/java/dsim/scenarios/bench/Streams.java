@@ -9,11 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.LongConsumer;
 
-/**
- * Requests over connections: each of N clients has a connection to the same server, and sends its next request when the
- * answer arrives. Messages are either encoded and decoded, or passed as objects. Latency is 1 ms + exponential with
- * mean 9 ms.
- */
+/// Requests over connections: each of N clients has a connection to the same server, and sends its next request when
+/// the answer arrives. Messages are either encoded and decoded, or passed as objects. Latency is 1 ms + exponential
+/// with mean 9 ms.
 final class Streams {
 
     private static final long MIN_NANOS = 1_000_000;
@@ -21,7 +19,7 @@ final class Streams {
     private static final long STEPS = 50_000;
     private static final String TEXT = "a text of some forty characters, no more";
 
-    /** Messages between client and server. */
+    /// Messages between client and server.
     sealed interface Message {
         record Request(int number, String text) implements Message {}
 
@@ -97,10 +95,8 @@ final class Streams {
         return world::runUntil;
     }
 
-    /**
-     * A node of the baseline. It answers an object with an object, and a frame with a frame that a {@link ByteBuffer}
-     * writes.
-     */
+    /// A node of the baseline. It answers an object with an object, and a frame with a frame that a [ByteBuffer]
+    /// writes.
     private record ByHand(MinimalSimulator world, SteppedExecution.Counter delivered) implements MinimalSimulator.Node {
 
         private static final byte REQUEST = 0;

@@ -9,10 +9,8 @@ import dsim.random.StreamKey;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 
-/**
- * The timers of failure detectors: a heartbeat every second cancels and restarts a timeout of three seconds. One
- * timeout in a hundred fires.
- */
+/// The timers of failure detectors: a heartbeat every second cancels and restarts a timeout of three seconds. One
+/// timeout in a hundred fires.
 final class Timers {
 
     private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -20,10 +18,10 @@ final class Timers {
     private static final double LEFT_ALONE = 0.01;
     private static final long STEPS = 200_000;
 
-    /** The time at which the number of queued timers, including cancelled ones, becomes constant. */
+    /// The time at which the number of queued timers, including cancelled ones, becomes constant.
     private static final Duration STEADY = TIMEOUT.plus(PERIOD);
 
-    /** The nodes send no messages. */
+    /// The nodes send no messages.
     sealed interface Message {
         record Nothing() implements Message {}
     }

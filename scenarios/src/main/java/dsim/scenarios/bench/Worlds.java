@@ -15,14 +15,14 @@ import dsim.trace.Digest;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 
-/** Creates the simulations of the workloads. */
+/// Creates the simulations of the workloads.
 final class Worlds {
 
-    /** The addresses of the nodes, and a simulation without actors. */
+    /// The addresses of the nodes, and a simulation without actors.
     @SuppressWarnings("ArrayRecordComponent") // actors draw from it, as quickly as the baseline's do
     record World(Address[] addresses, Simulation.Builder plan) {
 
-        /** Starts the same actor at each address, and returns what runs them until an instant. */
+        /// Starts the same actor at each address, and returns what runs them until an instant.
         <M, T> LongConsumer run(Engine engine, RecordTransport<M> wire, ActorFactory<M, T> actor) {
             for (Address address : addresses) {
                 plan.node(address, actor, wire);
@@ -37,7 +37,7 @@ final class Worlds {
 
     private Worlds() {}
 
-    /** Nodes with exponential latency above a minimum, independent loss and reordering; effectively without limits. */
+    /// Nodes with exponential latency above a minimum, independent loss and reordering; effectively without limits.
     static World ofSize(int size, long minNanos, long meanNanos, double loss) {
         Address[] addresses = new Address[size];
         for (int i = 0; i < size; i++) {

@@ -5,7 +5,7 @@ import dsim.scenarios.cli.option.Subcommands;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 
-/** {@code completion}: prints the completion script for a shell. */
+/// `completion`: prints the completion script for a shell.
 @Command(
         name = "completion",
         description = {

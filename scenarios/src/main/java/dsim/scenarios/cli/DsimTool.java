@@ -12,13 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.spi.ToolProvider;
 
-/**
- * The command {@code dsim} for Java programs, which get it from {@code ToolProvider.findFirst("dsim")}. Several threads
- * may call it at once.
- *
- * <p>An interrupt of the calling thread acts as Ctrl-C. The command runs on a thread of its own, because an interrupt
- * would close the files that the command still has to write.
- */
+/// The command `dsim` for Java programs, which get it from `ToolProvider.findFirst("dsim")`. Several threads may call
+/// it at once.
+///
+/// An interrupt of the calling thread acts as Ctrl-C. The command runs on a thread of its own, because an interrupt
+/// would close the files that the command still has to write.
 public final class DsimTool implements ToolProvider {
 
     @Override

@@ -10,24 +10,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * What the command line has changed in a scenario. The scenario's question may name numbers that no longer apply, so
- * the changes take its place at the top of a report. Another seed is no change.
- *
- * @param values the new values by their paths, such as {@code 30%} for {@code network.loss}
- */
+/// What the command line has changed in a scenario. The scenario's question may name numbers that no longer apply, so
+/// the changes take its place at the top of a report. Another seed is no change.
+///
+/// @param values the new values by their paths, such as `30%` for `network.loss`
 public record Changes(ImmutableMap<String, String> values) {
 
-    /** The keys of a scenario that describe it in words. */
+    /// The keys of a scenario that describe it in words.
     public static final ImmutableList<String> PROSE = ImmutableList.of("question", "expected");
 
-    /** The string that reports and records show for an edit that removes a value. */
+    /// The string that reports and records show for an edit that removes a value.
     public static final String REMOVED = "removed";
 
-    /** The path under which {@code --until} appears, although it is no edit. */
+    /// The path under which `--until` appears, although it is no edit.
     private static final String END = "stop.at";
 
-    /** The changes among the values that override a scenario file. */
+    /// The changes among the values that override a scenario file.
     public static Changes in(List<Fact> overrides) {
         ImmutableMap.Builder<String, String> values = ImmutableMap.builder();
         for (Fact override : overrides) {
@@ -44,12 +42,12 @@ public record Changes(ImmutableMap<String, String> values) {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Whether the text under a key of {@link #PROSE} was written for the scenario without these changes. */
+    /// Whether the text under a key of [#PROSE] was written for the scenario without these changes.
     public boolean outdates(String key) {
         return !values.isEmpty() && !values.containsKey(key);
     }
 
-    /** The changed scenario without the question and the expectation that no longer apply. */
+    /// The changed scenario without the question and the expectation that no longer apply.
     public ScenarioDraft withoutOutdatedProse(ScenarioDraft changed) {
         ScenarioDraft draft = changed;
         for (String key : PROSE) {
@@ -58,15 +56,13 @@ public record Changes(ImmutableMap<String, String> values) {
         return draft;
     }
 
-    /**
-     * The fact that heads a report in place of the question; empty if nothing was changed, or if there is a new
-     * question.
-     */
+    /// The fact that heads a report in place of the question; empty if nothing was changed, or if there is a new
+    /// question.
     public Optional<Fact> heading() {
         return outdates("question") ? Optional.of(new Fact("", "changed", toString())) : Optional.empty();
     }
 
-    /** The {@link #heading()} with the options that the user has typed. It leaves out the edits that dsim has added. */
+    /// The [#heading()] with the options that the user has typed. It leaves out the edits that dsim has added.
     public Optional<Fact> heading(List<Edit> edits) {
         ImmutableList.Builder<String> words = ImmutableList.builder();
         edits.stream()
@@ -80,7 +76,7 @@ public record Changes(ImmutableMap<String, String> values) {
                 .map(fact -> typed.words().isEmpty() ? fact : new Fact(fact.key(), fact.label(), typed.toString()));
     }
 
-    /** The value of {@code --until}, which is an end that none of the edits has set. */
+    /// The value of `--until`, which is an end that none of the edits has set.
     public Optional<String> until(List<Edit> edits) {
         return Optional.ofNullable(values.get(END))
                 .filter(end -> !end.equals(REMOVED))

@@ -11,24 +11,22 @@ import dsim.scenarios.yaml.TreePath;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * One change of a scenario: a path, its new value, and who has asked for it. Errors in an edit are reported when it is
- * applied.
- */
+/// One change of a scenario: a path, its new value, and who has asked for it. Errors in an edit are reported when it is
+/// applied.
 public final class Edit {
 
-    /** Who has chosen the value. dsim may revise its own edits, but never the user's edits. */
+    /// Who has chosen the value. dsim may revise its own edits, but never the user's edits.
     public enum Author {
         USER,
         DSIM
     }
 
-    /** An option with its value as the user has typed them, such as {@code --crash p2@20s}. */
+    /// An option with its value as the user has typed them, such as `--crash p2@20s`.
     public record Given(String option, String value) {
 
         private static final int SHOWN_MAX = 300;
 
-        /** Whether the user has typed a path of the scenario. */
+        /// Whether the user has typed a path of the scenario.
         public boolean namesPath() {
             return option.equals(SET) || option.equals(VARY);
         }
@@ -37,7 +35,7 @@ public final class Edit {
             return List.of(option, value);
         }
 
-        /** The option as a heading or a message shows it. A pasted table would hide what follows, so it is cut. */
+        /// The option as a heading or a message shows it. A pasted table would hide what follows, so it is cut.
         public Given shortened() {
             return new Given(option, Ascii.truncate(value, SHOWN_MAX, "..."));
         }
@@ -58,16 +56,14 @@ public final class Edit {
     private final SourceRange place;
     private final Optional<TreePath> steps;
 
-    /** The new value; empty if the edit removes the old value. */
+    /// The new value; empty if the edit removes the old value.
     private final Optional<Tree> value;
 
     private final Diagnostics errors = new Diagnostics();
 
-    /**
-     * Parses an edit.
-     *
-     * @param setting {@code path=value}, such as {@code nodes.p.count=9}
-     */
+    /// Parses an edit.
+    ///
+    /// @param setting `path=value`, such as `nodes.p.count=9`
     public Edit(Author author, Given given, String setting) {
         String option = (given.option().equals(VARY) ? VARY : SET) + " ";
         Source origin = Source.commandLine(option + setting);
@@ -87,12 +83,12 @@ public final class Edit {
         this.value = errors.isClean() ? ScenarioTree.valueAtEnd(origin, text, errors) : Optional.empty();
     }
 
-    /** The edit for a value of {@code --set}. */
+    /// The edit for a value of `--set`.
     public static Edit set(String setting) {
         return new Edit(Author.USER, new Given(SET, setting), setting);
     }
 
-    /** An edit that dsim adds by itself. */
+    /// An edit that dsim adds by itself.
     public static Edit ofDsim(String setting) {
         return new Edit(Author.DSIM, new Given(SET, setting), setting);
     }
@@ -109,12 +105,12 @@ public final class Edit {
         return path;
     }
 
-    /** The value as YAML; empty if the edit removes the old value. */
+    /// The value as YAML; empty if the edit removes the old value.
     public String text() {
         return text;
     }
 
-    /** Whether this edit changes the value at a path, or a part of that value. */
+    /// Whether this edit changes the value at a path, or a part of that value.
     public boolean isWithin(String outer) {
         return TreePath.contains(outer, path);
     }
@@ -123,15 +119,13 @@ public final class Edit {
         return ShortOption.named(given.option());
     }
 
-    /** The fault of {@code --crash} or {@code --partition}; empty for other edits. */
+    /// The fault of `--crash` or `--partition`; empty for other edits.
     public Optional<ShortFault> fault() {
         return shortOption().filter(ShortOption::isFault).flatMap(option -> ShortFault.parse(option, given.value()));
     }
 
-    /**
-     * Whether an error lies in a text that dsim has written for the user's option, so that its position would not help
-     * the user.
-     */
+    /// Whether an error lies in a text that dsim has written for the user's option, so that its position would not help
+    /// the user.
     public boolean hides(Diagnostic problem) {
         return contains(problem.place()) && !given.namesPath();
     }
@@ -152,7 +146,7 @@ public final class Edit {
         }
     }
 
-    /** The edit as a value of {@code --set}. */
+    /// The edit as a value of `--set`.
     @Override
     public String toString() {
         return path + "=" + text;

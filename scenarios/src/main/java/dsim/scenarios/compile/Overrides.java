@@ -8,14 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Values that override the values in a scenario file. The command line takes precedence over the environment.
- *
- * @param edits later edits take precedence
- * @param seed the seed; takes precedence over all others
- * @param environment the environment variables; only {@value #SEED_VARIABLE} is used
- * @param hasOtherEnd whether {@code --until} ends the run at another time than the scenario does
- */
+/// Values that override the values in a scenario file. The command line takes precedence over the environment.
+///
+/// @param edits later edits take precedence
+/// @param seed the seed; takes precedence over all others
+/// @param environment the environment variables; only {@value #SEED_VARIABLE} is used
+/// @param hasOtherEnd whether `--until` ends the run at another time than the scenario does
 public record Overrides(
         ImmutableList<Edit> edits,
         Optional<String> seed,
@@ -28,7 +26,7 @@ public record Overrides(
         return new Overrides(ImmutableList.of(), Optional.empty(), ImmutableMap.of(), false);
     }
 
-    /** The overrides for some values of {@code --set}. */
+    /// The overrides for some values of `--set`.
     public static Overrides of(List<String> settings) {
         return none().with(Lists.transform(settings, Edit::set));
     }
@@ -37,12 +35,12 @@ public record Overrides(
         return new Overrides(ImmutableList.copyOf(Iterables.concat(edits, further)), seed, environment, hasOtherEnd);
     }
 
-    /** Adds an override {@code path=value}. */
+    /// Adds an override `path=value`.
     public Overrides withSet(String pathAndValue) {
         return with(List.of(Edit.set(pathAndValue)));
     }
 
-    /** Sets the seed, such as {@code 42} or {@code su:1234567}. */
+    /// Sets the seed, such as `42` or `su:1234567`.
     public Overrides withSeed(String text) {
         return new Overrides(edits, Optional.of(text), environment, hasOtherEnd);
     }

@@ -23,32 +23,30 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A scenario as written, without defaults, for editing by programs. Immutable: an edit returns a new draft. */
+/// A scenario as written, without defaults, for editing by programs. Immutable: an edit returns a new draft.
 public final class ScenarioDraft {
 
     private final Tree.Mapping tree;
     private final ImmutableList<String> keys;
     private final Function<Tree.Mapping, Optional<Scenario>> compiler;
 
-    /**
-     * Creates a draft.
-     *
-     * @param tree the content; must not be modified afterwards
-     * @param keys the keys of a scenario, in their usual order
-     * @param compiler compiles a tree; may modify it
-     */
+    /// Creates a draft.
+    ///
+    /// @param tree the content; must not be modified afterwards
+    /// @param keys the keys of a scenario, in their usual order
+    /// @param compiler compiles a tree; may modify it
     ScenarioDraft(Tree.Mapping tree, ImmutableList<String> keys, Function<Tree.Mapping, Optional<Scenario>> compiler) {
         this.tree = tree;
         this.keys = keys;
         this.compiler = compiler;
     }
 
-    /** The scenario; empty if an edit has made it invalid. */
+    /// The scenario; empty if an edit has made it invalid.
     public Optional<Scenario> compile() {
         return compiler.apply(tree.copy());
     }
 
-    /** A copy of the value at a path such as {@code nodes.p.count}. */
+    /// A copy of the value at a path such as `nodes.p.count`.
     public Optional<Tree> get(String... path) {
         Optional<Tree> part = Optional.of(tree);
         for (String key : path) {
@@ -57,14 +55,14 @@ public final class ScenarioDraft {
         return part.map(Tree::copy);
     }
 
-    /** The entries of a list such as {@code faults}; empty if the list is absent. */
+    /// The entries of a list such as `faults`; empty if the list is absent.
     public ImmutableList<Tree> list(String key) {
         return get(key).filter(Tree.Listing.class::isInstance)
                 .map(list -> ImmutableList.copyOf(((Tree.Listing) list).items()))
                 .orElse(ImmutableList.of());
     }
 
-    /** Replaces the entries of a list. Removes the list if there are none. */
+    /// Replaces the entries of a list. Removes the list if there are none.
     public ScenarioDraft withList(String key, List<Tree> items) {
         Tree.Mapping edited = tree.copy();
         if (items.isEmpty()) {
@@ -75,11 +73,9 @@ public final class ScenarioDraft {
         return new ScenarioDraft(edited, keys, compiler);
     }
 
-    /**
-     * Lists the random faults of a scenario after its planned faults. As under {@code chaos}, each of them may be idle.
-     *
-     * @param scenario as this draft describes it, or with its random faults listed already
-     */
+    /// Lists the random faults of a scenario after its planned faults. As under `chaos`, each of them may be idle.
+    ///
+    /// @param scenario as this draft describes it, or with its random faults listed already
     public ScenarioDraft withDrawnFaults(Scenario scenario) {
         if (get("chaos").isEmpty()) {
             return this;
@@ -95,17 +91,15 @@ public final class ScenarioDraft {
         return areAllCalm ? listed.withDeadlinesFromCalm() : listed;
     }
 
-    /** Lets the deadline of each {@code eventually} start when all faults are over. */
+    /// Lets the deadline of each `eventually` start when all faults are over.
     public ScenarioDraft withDeadlinesFromCalm() {
         return withList(
                 "expect", list("expect").stream().map(ScenarioDraft::whenCalm).toList());
     }
 
-    /**
-     * Lists the requests that the seed of a scenario draws, in place of their patterns.
-     *
-     * @param scenario as this draft describes it
-     */
+    /// Lists the requests that the seed of a scenario draws, in place of their patterns.
+    ///
+    /// @param scenario as this draft describes it
     public ScenarioDraft withDrawnRequests(Scenario scenario) {
         ImmutableList<Tree> entries = list("workload");
         Stream<Tree> written = IntStream.range(0, entries.size())
@@ -117,10 +111,8 @@ public final class ScenarioDraft {
                         .toList());
     }
 
-    /**
-     * Removes what held only for the scenario from which a user has edited this draft: its question, its expectation,
-     * and its checks with {@code as-written}. What the user has rewritten stays. Another seed is no change.
-     */
+    /// Removes what held only for the scenario from which a user has edited this draft: its question, its expectation,
+    /// and its checks with `as-written`. What the user has rewritten stays. Another seed is no change.
     public ScenarioDraft withoutOutdatedParts(ScenarioDraft original) {
         ImmutableMap<String, String> changed = keys.stream()
                 .filter(key -> !key.equals(ScenarioFormat.SEED))
@@ -133,7 +125,7 @@ public final class ScenarioDraft {
         return new Changes(changed).withoutOutdatedProse(draft.withList("expect", draft.list("expect")));
     }
 
-    /** Removes the sentences of the checks. */
+    /// Removes the sentences of the checks.
     public ScenarioDraft withoutSentences() {
         ImmutableList<Tree> checks = list("expect");
         checks.forEach(check -> ((Tree.Mapping) check).remove("says"));
@@ -153,12 +145,10 @@ public final class ScenarioDraft {
         return expectation;
     }
 
-    /**
-     * Replaces a value.
-     *
-     * @param path a path such as {@code nodes.p.count}
-     * @param yaml the value in one line; empty: the path is removed
-     */
+    /// Replaces a value.
+    ///
+    /// @param path a path such as `nodes.p.count`
+    /// @param yaml the value in one line; empty: the path is removed
     public ScenarioDraft with(String path, String yaml) {
         Tree.Mapping edited = tree.copy();
         TreePath.parse(path, SourceRange.beginningOf(Source.commandLine(path)))
@@ -167,27 +157,25 @@ public final class ScenarioDraft {
         return new ScenarioDraft(edited, keys, compiler);
     }
 
-    /** Replaces the paths of programs and checkers, so that the scenario can be saved in another directory. */
+    /// Replaces the paths of programs and checkers, so that the scenario can be saved in another directory.
     public ScenarioDraft withPaths(UnaryOperator<String> replacement) {
         return edited(copy -> ProgramPaths.map(copy, replacement));
     }
 
-    /** Edits a copy of the whole scenario. */
+    /// Edits a copy of the whole scenario.
     public ScenarioDraft edited(UnaryOperator<Tree.Mapping> edit) {
         return new ScenarioDraft(edit.apply(tree.copy()), keys, compiler);
     }
 
-    /** Parses a value that is written in one line. */
+    /// Parses a value that is written in one line.
     public static Tree value(String yaml) {
         return YamlText.read(Source.commandLine(yaml), new Diagnostics())
                 .orElseThrow(() -> new IllegalArgumentException("not valid YAML: " + yaml));
     }
 
-    /**
-     * A fault as an entry of {@code faults:}.
-     *
-     * @param mayBeIdle whether a run is valid if the fault has no effect
-     */
+    /// A fault as an entry of `faults:`.
+    ///
+    /// @param mayBeIdle whether a run is valid if the fault has no effect
     public static Tree entry(FaultSchedule.Entry fault, boolean mayBeIdle) {
         String lasting = fault.lasting()
                 .map(duration -> "for: " + ValueTypes.text(duration) + ", ")

@@ -7,15 +7,13 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A key of scenario files, with its description from the {@linkplain ScenarioSchema schema}.
- *
- * @param parent the path of the mapping that contains the key, such as {@code nodes.clock}; empty at the top level
- * @param values the words that the key accepts, if there is a fixed list
- */
+/// A key of scenario files, with its description from the [schema][ScenarioSchema].
+///
+/// @param parent the path of the mapping that contains the key, such as `nodes.clock`; empty at the top level
+/// @param values the words that the key accepts, if there is a fixed list
 public record ScenarioKey(String parent, String name, String meaning, ImmutableList<String> values) {
 
-    /** All keys that the schema describes. */
+    /// All keys that the schema describes.
     public static ImmutableSet<ScenarioKey> all(AlgorithmRegistry registry) {
         ImmutableSet.Builder<ScenarioKey> keys = ImmutableSet.builder();
         collect(ScenarioSchema.json(registry), "", keys);
@@ -50,7 +48,7 @@ public record ScenarioKey(String parent, String name, String meaning, ImmutableL
         collect(schema, path(parent, name), keys);
     }
 
-    /** The path without names of groups and positions in lists, such as {@code nodes.clock.drift}. */
+    /// The path without names of groups and positions in lists, such as `nodes.clock.drift`.
     public String path() {
         return path(parent, name);
     }
@@ -59,10 +57,7 @@ public record ScenarioKey(String parent, String name, String meaning, ImmutableL
         return parent.isEmpty() ? name : parent + "." + name;
     }
 
-    /**
-     * Whether a word is the name of this key, or a path to it as {@code --set} takes one, such as
-     * {@code nodes.p.count}.
-     */
+    /// Whether a word is the name of this key, or a path to it as `--set` takes one, such as `nodes.p.count`.
     public boolean isMeantBy(String word) {
         String plain = word.replaceAll("\\[[0-9]+]|\\.[0-9]+\\b", "");
         return word.equals(name)

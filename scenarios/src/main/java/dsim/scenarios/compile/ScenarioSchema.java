@@ -7,12 +7,12 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Json;
 
-/** The JSON Schema of scenario files, for editors. Less strict than the parser. */
+/// The JSON Schema of scenario files, for editors. Less strict than the parser.
 public final class ScenarioSchema {
 
     private ScenarioSchema() {}
 
-    /** The schema (draft 2020-12) of scenarios for the algorithms of a registry, terminated by a line end. */
+    /// The schema (draft 2020-12) of scenarios for the algorithms of a registry, terminated by a line end.
     public static String of(AlgorithmRegistry registry) {
         return JsonPrinter.print(json(registry));
     }

@@ -10,16 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The fault of {@code --crash} or {@code --partition}, which is written like {@code p1,p2@30s+5s}.
- *
- * @param lasting empty if the fault lasts to the end of the run
- */
+/// The fault of `--crash` or `--partition`, which is written like `p1,p2@30s+5s`.
+///
+/// @param lasting empty if the fault lasts to the end of the run
 public record ShortFault(ShortOption option, List<String> nodes, String at, Optional<String> lasting) {
 
     private static final Pattern FORM = Pattern.compile("([\\w, -]+)@([^+]+)(?:\\+(.+))?");
 
-    /** Splits the value of an option into its parts; empty if it has another form. */
+    /// Splits the value of an option into its parts; empty if it has another form.
     public static Optional<ShortFault> parse(ShortOption option, String text) {
         Matcher form = FORM.matcher(text);
         return form.matches()
@@ -28,7 +26,7 @@ public record ShortFault(ShortOption option, List<String> nodes, String at, Opti
                 : Optional.empty();
     }
 
-    /** The short form of an entry of {@code faults}; empty if no option stands for exactly this entry. */
+    /// The short form of an entry of `faults`; empty if no option stands for exactly this entry.
     public static Optional<ShortFault> of(Tree entry) {
         if (!(entry instanceof Tree.Mapping fault)) {
             return Optional.empty();
@@ -50,24 +48,24 @@ public record ShortFault(ShortOption option, List<String> nodes, String at, Opti
         return Splitter.on(',').trimResults().omitEmptyStrings().splitToList(text);
     }
 
-    /** The same fault of nodes with other names. */
+    /// The same fault of nodes with other names.
     public ShortFault renamed(UnaryOperator<String> name) {
         return new ShortFault(option, nodes.stream().map(name).toList(), at, lasting);
     }
 
-    /** The fault as an entry of {@code faults}. */
+    /// The fault as an entry of `faults`.
     public String yaml() {
         return yaml(option.key());
     }
 
-    /** An entry of {@code faults} with the same nodes and times, but of another kind, such as {@code pause}. */
+    /// An entry of `faults` with the same nodes and times, but of another kind, such as `pause`.
     public String yaml(String kind) {
         String target = nodes.size() == 1 ? nodes.getFirst() : "[" + String.join(", ", nodes) + "]";
         return "{at: " + at + lasting.map(time -> ", for: " + time).orElse("") + ", " + kind + ": "
                 + (option == ShortOption.PARTITION ? "{blocks: [" + target + ", all]}" : target) + "}";
     }
 
-    /** The fault as the value of its option. */
+    /// The fault as the value of its option.
     public String text() {
         return String.join(",", nodes) + "@" + at
                 + lasting.map(time -> "+" + time).orElse("");

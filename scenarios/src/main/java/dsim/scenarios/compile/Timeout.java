@@ -10,18 +10,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A limit on how long the actors of a group wait.
- *
- * @param path the path of its parameter, whose name ends in {@code -within}
- */
+/// A limit on how long the actors of a group wait.
+///
+/// @param path the path of its parameter, whose name ends in `-within`
 public record Timeout(String path, Duration length) {
 
     public static List<Timeout> of(Group group) {
         return in(group.program().config(), "nodes." + group.name() + ".params.");
     }
 
-    /** Whether the name or the path of a parameter marks it as a timeout. */
+    /// Whether the name or the path of a parameter marks it as a timeout.
     public static boolean isName(String parameter) {
         return parameter.endsWith("-within");
     }
@@ -49,7 +47,7 @@ public record Timeout(String path, Duration length) {
         }
     }
 
-    /** Whether a timer has run for this time, allowing for a clock that drifts by up to 1000 ppm. */
+    /// Whether a timer has run for this time, allowing for a clock that drifts by up to 1000 ppm.
     public boolean lasts(long nanos) {
         return Math.abs(nanos - length.toNanos()) <= length.toNanos() / 1000;
     }

@@ -38,17 +38,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/**
- * The parts of a scenario that a command has not tested. All commands report them in the same line, and in the same
- * JSON fields.
- *
- * @param setAside the checks that hold only for the unchanged scenario
- * @param deadlines the checks whose deadlines were judged only after random faults had moved them
- * @param unplanned the events, such as {@code crash}, that start one of these deadlines, but that only random faults
- *     cause
- * @param faults the kinds of faults that a storm has left out, by the algorithms that do not tolerate them
- * @param programs the users' programs that a check cannot judge, by the name of the check
- */
+/// The parts of a scenario that a command has not tested. All commands report them in the same line, and in the same
+/// JSON fields.
+///
+/// @param setAside the checks that hold only for the unchanged scenario
+/// @param deadlines the checks whose deadlines were judged only after random faults had moved them
+/// @param unplanned the events, such as `crash`, that start one of these deadlines, but that only random faults cause
+/// @param faults the kinds of faults that a storm has left out, by the algorithms that do not tolerate them
+/// @param programs the users' programs that a check cannot judge, by the name of the check
 public record Untested(
         RemovedChecks setAside,
         ImmutableSet<String> deadlines,
@@ -60,13 +57,13 @@ public record Untested(
 
     private static final int NAMED_MAX = 2;
 
-    /** For a command that draws no random faults. */
+    /// For a command that draws no random faults.
     public static Untested of(RemovedChecks setAside) {
         return new Untested(
                 setAside, ImmutableSet.of(), ImmutableSet.of(), ImmutableSetMultimap.of(), ImmutableSetMultimap.of());
     }
 
-    /** For a command that runs the scenario, and judges the checks at some positions also without random faults. */
+    /// For a command that runs the scenario, and judges the checks at some positions also without random faults.
     public static Untested of(ParseResult reading, List<Integer> judgedAlone) {
         Scenario scenario = reading.orThrow();
         long overAt = endOfRandomFaults(scenario);
@@ -105,7 +102,7 @@ public record Untested(
         return new FaultSchedule(random).end().toNanos();
     }
 
-    /** A storm also lacks crashes if none of its nodes may be down. */
+    /// A storm also lacks crashes if none of its nodes may be down.
     private static ImmutableSetMultimap<String, FaultKind> leftOut(Chaos storm, Scenario scenario) {
         List<Assumptions> groups = Assumptions.of(scenario.groups());
         Set<Address> exposed = ImmutableSet.copyOf(storm.nodes());
@@ -144,12 +141,12 @@ public record Untested(
                         .build());
     }
 
-    /** The line for a report; empty if everything was tested. */
+    /// The line for a report; empty if everything was tested.
     public Optional<String> sentence() {
         return sentence("add --set 'chaos.kinds=[]'");
     }
 
-    /** The line with another way to get all kinds of faults, such as {@code add --faults all}. */
+    /// The line with another way to get all kinds of faults, such as `add --faults all`.
     public Optional<String> sentence(String remedy) {
         return sentence(remedy, List.of());
     }
@@ -192,20 +189,18 @@ public record Untested(
         return WordList.abridged(names, NAMED_MAX);
     }
 
-    /** Adds the line, and the JSON fields that are not empty, to a report. */
+    /// Adds the line, and the JSON fields that are not empty, to a report.
     public Document addTo(Document report) {
         return addTo(report, sentence());
     }
 
-    /** Like {@link #addTo(Document)}, with another way to get all kinds of faults. */
+    /// Like [#addTo(Document)], with another way to get all kinds of faults.
     public Document addTo(Document report, String remedy) {
         return addTo(report, sentence(remedy));
     }
 
-    /**
-     * Like {@link #addTo(Document)}, for a live run that has not applied some keys of its scenario. Each key has a
-     * phrase for the line.
-     */
+    /// Like [#addTo(Document)], for a live run that has not applied some keys of its scenario. Each key has a phrase
+    /// for the line.
     public Document addTo(Document report, ImmutableMap<String, String> notApplied) {
         Section keys = new Value.Fields(
                         () -> ImmutableMap.of("notApplied", notApplied.keySet().asList()))
@@ -238,7 +233,7 @@ public record Untested(
                 : whole.with(Answer.of(line.get()));
     }
 
-    /** Counts the skipped checks beside the verdict. They cast no doubt on a failure, or on a shipped scenario. */
+    /// Counts the skipped checks beside the verdict. They cast no doubt on a failure, or on a shipped scenario.
     private Document withCount(Document report) {
         if (report.status() == Status.FAIL || setAside.isShipped()) {
             return report;

@@ -7,15 +7,13 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Numbers the repetitions of a name, as in {@code result #2}, because a script reads only one of two columns with the
- * same name.
- */
+/// Numbers the repetitions of a name, as in `result #2`, because a script reads only one of two columns with the same
+/// name.
 final class DistinctNames {
 
     private final Set<String> taken = new HashSet<>();
 
-    /** Returns the name, with a number if it was added before. */
+    /// Returns the name, with a number if it was added before.
     String add(String name) {
         String free = name;
         for (int number = 2; !taken.add(free); number++) {
@@ -24,9 +22,7 @@ final class DistinctNames {
         return free;
     }
 
-    /**
-     * The table with distinct headings. Duties and cells, whose keys contain a space, give way to dsim's own columns.
-     */
+    /// The table with distinct headings. Duties and cells, whose keys contain a space, give way to dsim's own columns.
     static Table ofColumns(Table table) {
         DistinctNames names = new DistinctNames();
         Predicate<Column> isTeachers = column -> column.key().contains(" ");

@@ -33,31 +33,25 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The reports of a class and of each of its students.
- *
- * @param leftOut the variations that the teacher's solution does not pass with
- * @param duties what has points
- */
+/// The reports of a class and of each of its students.
+///
+/// @param leftOut the variations that the teacher's solution does not pass with
+/// @param duties what has points
 public record GradeReport(
         String scenario, ImmutableList<Seed> seeds, ImmutableList<Variation> leftOut, ImmutableList<Duty> duties) {
 
-    /**
-     * Creates the reports.
-     *
-     * @param marks the marks of the reference solution and of the students, which show the duties
-     */
+    /// Creates the reports.
+    ///
+    /// @param marks the marks of the reference solution and of the students, which show the duties
     public static GradeReport of(
             String scenario, ImmutableList<Seed> seeds, Collection<Variation> leftOut, Stream<Mark> marks) {
         return new GradeReport(scenario, seeds, ImmutableList.copyOf(leftOut), Score.dutiesOf(marks));
     }
 
-    /**
-     * The report of the class.
-     *
-     * @param students how many were to be graded; an interruption leaves fewer marks
-     * @param pages the names of the files beside the report, by student
-     */
+    /// The report of the class.
+    ///
+    /// @param students how many were to be graded; an interruption leaves fewer marks
+    /// @param pages the names of the files beside the report, by student
     public Document ofClass(List<Mark> marks, int students, Map<String, String> pages) {
         Multiset<Mark.Result> results = marks.stream()
                 .filter(mark -> mark.submission().hasFolder())
@@ -147,7 +141,7 @@ public record GradeReport(
         return result == Mark.Result.OPEN ? result : result == Mark.Result.PASSED;
     }
 
-    /** The short form leaves out the students who have passed without a remark. */
+    /// The short form leaves out the students who have passed without a remark.
     private Answer answer(List<Mark> marks, List<Section> points) {
         String teachers = groups(marks, Submission::teachers);
         String ending = teachers.isEmpty() ? "." : ", and yours in " + teachers + ".";
@@ -189,7 +183,7 @@ public record GradeReport(
                         .build());
     }
 
-    /** The observation behind a mark, where the kind of the finding or the name of a check says too little. */
+    /// The observation behind a mark, where the kind of the finding or the name of a check says too little.
     private static String detail(Mark mark) {
         Mark.Finding finding = mark.finding();
         return switch (finding.kind()) {
@@ -204,15 +198,13 @@ public record GradeReport(
         };
     }
 
-    /** The reason for a result in a few words; empty for a pass without a remark. */
+    /// The reason for a result in a few words; empty for a pass without a remark.
     public static String why(Mark mark) {
         return cause(mark) + ignoredSettings(mark);
     }
 
-    /**
-     * A clause about the settings that dsim has ignored, which may be why a student has not passed; empty if there are
-     * none.
-     */
+    /// A clause about the settings that dsim has ignored, which may be why a student has not passed; empty if there are
+    /// none.
     private static String ignoredSettings(Mark mark) {
         List<String> ignored = RunSummary.ignoredIn(mark.runs().stream().map(GradedRun::summary));
         return ignored.isEmpty() || mark.result() == Mark.Result.PASSED ? "" : "; " + IgnoredSettings.clause(ignored);
@@ -291,7 +283,7 @@ public record GradeReport(
                 .words("passesWithout", "passes without", mark -> mark.need().map(Mark.Need::passesWithout));
     }
 
-    /** Adds the other columns of the class list. */
+    /// Adds the other columns of the class list.
     private static Table.Columns<Mark> withCells(Table.Columns<Mark> data, List<Mark> marks) {
         marks.stream()
                 .flatMap(mark -> mark.submission().cells().keySet().stream())
@@ -301,11 +293,9 @@ public record GradeReport(
         return data;
     }
 
-    /**
-     * The report of a student.
-     *
-     * @param failure the sections about the failing scenario, if there is one
-     */
+    /// The report of a student.
+    ///
+    /// @param failure the sections about the failing scenario, if there is one
     public Document ofStudent(Mark mark, List<Section> failure) {
         List<Section> sections = new ArrayList<>();
         String observed = mark.finding().observed();

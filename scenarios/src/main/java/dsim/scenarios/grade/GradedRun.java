@@ -15,13 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * One run of a student.
- *
- * @param notes the first incident of each kind
- * @param unpassed the checks that have failed or are vacuous
- * @param idleRules the warnings of the summary that are about rules of {@code watch}
- */
+/// One run of a student.
+///
+/// @param notes the first incident of each kind
+/// @param unpassed the checks that have failed or are vacuous
+/// @param idleRules the warnings of the summary that are about rules of `watch`
 public record GradedRun(
         RunSummary summary,
         Evidence evidence,
@@ -30,19 +28,19 @@ public record GradedRun(
         ImmutableList<Duty> duties,
         ImmutableList<String> idleRules) {
 
-    /** The kinds of incidents that grading notes beside the checks. */
+    /// The kinds of incidents that grading notes beside the checks.
     enum Note {
-        /** A program of the student ended at once by a defect of its source. */
+        /// A program of the student ended at once by a defect of its source.
         BROKEN,
-        /** A program ended at once with another error, which its command line or the machine may have caused. */
+        /// A program ended at once with another error, which its command line or the machine may have caused.
         NOT_STARTED,
-        /** A program ended later with a status other than 0. */
+        /// A program ended later with a status other than 0.
         GAVE_UP,
-        /** A program of the student raised an exception that the scenario allows. */
+        /// A program of the student raised an exception that the scenario allows.
         RAISED,
-        /** A program of the teacher raised an exception or ended with an error. */
+        /// A program of the teacher raised an exception or ended with an error.
         TEACHER,
-        /** Only programs with a single thread were interrupted. */
+        /// Only programs with a single thread were interrupted.
         ALONE
     }
 
@@ -58,7 +56,7 @@ public record GradedRun(
         return unpassed.stream().filter(check -> check.status() == Status.FAIL);
     }
 
-    /** The failed duties of a check in place of that check, if it has any. */
+    /// The failed duties of a check in place of that check, if it has any.
     Stream<CheckResult> byDuty(CheckResult failure) {
         List<CheckResult> parts = duties.stream()
                 .filter(duty -> duty.id().check() == failure.id().check() && duty.status() == Status.FAIL)
@@ -67,7 +65,7 @@ public record GradedRun(
         return parts.isEmpty() ? Stream.of(failure) : parts.stream();
     }
 
-    /** The names of some variations, as they apply to this run. */
+    /// The names of some variations, as they apply to this run.
     String nouns(List<Variation> variations) {
         String nouns = Variation.nouns(variations);
         return note(Note.ALONE)
@@ -75,13 +73,13 @@ public record GradedRun(
                 .orElse(nouns);
     }
 
-    /** The warnings that may explain its failed checks. */
+    /// The warnings that may explain its failed checks.
     Stream<String> hints() {
         boolean readsFacts = failed().anyMatch(failure -> failure.kind() == CheckResult.Kind.NEEDS_ALL_FACTS);
         return summary.warnings().stream().filter(warning -> readsFacts || !idleRules.contains(warning));
     }
 
-    /** A reason why this run has not passed, followed by its allowed exception, unless the reason quotes it. */
+    /// A reason why this run has not passed, followed by its allowed exception, unless the reason quotes it.
     String withException(String reason) {
         return note(Note.RAISED)
                 .filter(clause -> !reason.contains(clause.replaceFirst("^\\S+ raised ", "")))
@@ -89,17 +87,17 @@ public record GradedRun(
                 .orElse(reason);
     }
 
-    /** An incident of a run that has not passed. */
+    /// An incident of a run that has not passed.
     Optional<String> cause(Note kind) {
         return isUnpassed() ? note(kind) : Optional.empty();
     }
 
-    /** Whether the run has not passed for another reason than that its random faults missed. */
+    /// Whether the run has not passed for another reason than that its random faults missed.
     boolean isUnpassed() {
         return !unpassed.isEmpty() || summary.countsAs() == RunOutcome.VACUOUS;
     }
 
-    /** Why a check has failed, if it has. */
+    /// Why a check has failed, if it has.
     Optional<String> failure(String check) {
         return summary.failed().stream()
                 .filter(failure -> failure.check().equals(check))
@@ -107,14 +105,14 @@ public record GradedRun(
                 .findFirst();
     }
 
-    /** Whether further seeds would tell nothing new, or take too long. */
+    /// Whether further seeds would tell nothing new, or take too long.
     boolean isLast() {
         return cause(Note.BROKEN).isPresent()
                 || cause(Note.NOT_STARTED).isPresent()
                 || failure(ScenarioRun.WITHIN_LIMITS).isPresent();
     }
 
-    /** Why a checker cannot judge the run, if it has said so. */
+    /// Why a checker cannot judge the run, if it has said so.
     Optional<String> doubtOfChecker() {
         return unpassed.stream()
                 .findFirst()
@@ -122,23 +120,21 @@ public record GradedRun(
                 .map(CheckResult::says);
     }
 
-    /** Why a checker has failed the run, if one has. */
+    /// Why a checker has failed the run, if one has.
     Optional<String> objectionOfChecker() {
         return failed().filter(failure -> failure.kind() == CheckResult.Kind.CHECKER)
                 .map(CheckResult::says)
                 .findFirst();
     }
 
-    /** Whether no rule has given some kind of fact. */
+    /// Whether no rule has given some kind of fact.
     boolean missesFacts() {
         return summary.metrics().containsKey(Programs.UNMATCHED_RULES);
     }
 
-    /**
-     * The failed checks that are the student's own.
-     *
-     * @param hasOtherWording whether facts are missing in all runs
-     */
+    /// The failed checks that are the student's own.
+    ///
+    /// @param hasOtherWording whether facts are missing in all runs
     List<CheckResult> ownFailures(boolean hasOtherWording) {
         if (note(Note.TEACHER).isPresent()) {
             return List.of();

@@ -40,20 +40,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/**
- * Runs the seeds of a hunt for each student, and keeps the runs in a journal. Students may be graded in parallel.
- *
- * <p>To save time, {@code grade} skips a student's remaining seeds after "did not start" or "endless loop". A program
- * that is merely slow is still run with all seeds, so the marks do not depend on how busy the machine is.
- */
+/// Runs the seeds of a hunt for each student, and keeps the runs in a journal. Students may be graded in parallel.
+///
+/// To save time, `grade` skips a student's remaining seeds after "did not start" or "endless loop". A program that is
+/// merely slow is still run with all seeds, so the marks do not depend on how busy the machine is.
 public final class Grading {
 
-    /**
-     * The seeds and the limit, which are the same for all students.
-     *
-     * @param isAimed whether random faults {@linkplain AimedFaults aim} at messages
-     * @param runLimit the processor time for one run
-     */
+    /// The seeds and the limit, which are the same for all students.
+    ///
+    /// @param isAimed whether random faults [aim][AimedFaults] at messages
+    /// @param runLimit the processor time for one run
     public record Plan(ImmutableList<Seed> seeds, boolean isAimed, Duration runLimit) {}
 
     private final Plan plan;
@@ -62,17 +58,15 @@ public final class Grading {
     private final TraceSink events;
     private final Consumer<String> remarks;
 
-    /** The runs that this grading has made or counted as reused, by their keys and seeds. */
+    /// The runs that this grading has made or counted as reused, by their keys and seeds.
     private final Set<String> known = new HashSet<>();
 
     private long reused;
 
-    /**
-     * Creates a grading.
-     *
-     * @param events sees all events; may stop a run
-     * @param remarks receives a sentence on each folder whose seeds take longer than one run may
-     */
+    /// Creates a grading.
+    ///
+    /// @param events sees all events; may stop a run
+    /// @param remarks receives a sentence on each folder whose seeds take longer than one run may
     public Grading(Plan plan, Journal journal, Ticker clock, TraceSink events, Consumer<String> remarks) {
         this.remarks = remarks;
         this.plan = plan;
@@ -81,12 +75,12 @@ public final class Grading {
         this.events = events;
     }
 
-    /** How many runs the journal had. */
+    /// How many runs the journal had.
     public synchronized long reused() {
         return reused;
     }
 
-    /** The mark of a student; empty if a run was stopped. If any run stalls, the student gets no result. */
+    /// The mark of a student; empty if a run was stopped. If any run stalls, the student gets no result.
     public Optional<Mark> mark(Submission submission, ImmutableSet<Variation> variations) {
         try {
             Mark mark = hunt(submission, variations, plan.seeds());
@@ -104,7 +98,7 @@ public final class Grading {
         }
     }
 
-    /** A checker names no duties in a run that a variation has cut short. */
+    /// A checker names no duties in a run that a variation has cut short.
     private static boolean mayHavePoints(Mark mark) {
         return mark.hasPoints()
                 || ((mark.obstacle().isPresent()
@@ -113,7 +107,7 @@ public final class Grading {
                         && Checker.isIn(Submission.compiled(mark.submission().draft())));
     }
 
-    /** The mark with the variations that its result needs. */
+    /// The mark with the variations that its result needs.
     private Mark explained(Mark mark) {
         Mark.Finding finding = mark.finding();
         boolean isShownByRun = finding.kind() == Mark.Kind.FAILED_CHECK
@@ -128,9 +122,7 @@ public final class Grading {
         return mark.needing(new Mark.Need(needed, without.result() == Mark.Result.PASSED));
     }
 
-    /**
-     * The duties that fail only with variations, or else the reason why only variations keep a student from passing.
-     */
+    /// The duties that fail only with variations, or else the reason why only variations keep a student from passing.
     private Optional<Mark.Varied> worsening(Mark plain, Mark varied) {
         Map<Duty.Id, String> further =
                 Maps.difference(varied.checks(), plain.checks()).entriesOnlyOnLeft();
@@ -164,12 +156,10 @@ public final class Grading {
                 varied.seedOfPlan().isPresent()));
     }
 
-    /**
-     * The mark of the teacher's solution, without the variations that keep it from passing; empty if a run was stopped.
-     * If it does not pass, no variation is the cause.
-     *
-     * @throws StalledException if a run stalls, since the variations for the whole class depend on this mark
-     */
+    /// The mark of the teacher's solution, without the variations that keep it from passing; empty if a run was
+    /// stopped. If it does not pass, no variation is the cause.
+    ///
+    /// @throws StalledException if a run stalls, since the variations for the whole class depend on this mark
     public Optional<Mark> markReference(Submission reference, ImmutableSet<Variation> variations) {
         try {
             Mark mark = hunt(reference, variations, plan.seeds());
@@ -190,7 +180,7 @@ public final class Grading {
         return Sets.difference(variations, ImmutableSet.copyOf(some)).immutableCopy();
     }
 
-    /** The fewest variations with which the seed that decides a mark still has its outcome. */
+    /// The fewest variations with which the seed that decides a mark still has its outcome.
     private ImmutableList<Variation> needed(Mark mark) {
         Status outcome = mark.decidingRun().map(run -> run.summary().outcome()).orElse(Status.FAIL);
         return needed(
@@ -200,7 +190,7 @@ public final class Grading {
                         || single.runs().getFirst().summary().outcome() == outcome);
     }
 
-    /** The fewest variations with which the mark of a single seed still shows something. */
+    /// The fewest variations with which the mark of a single seed still shows something.
     private ImmutableList<Variation> needed(Mark mark, int run, Predicate<Mark> shows) {
         List<Seed> seed = plan.seeds().subList(run, run + 1);
         return ListMinimizer.minimal(
@@ -208,7 +198,7 @@ public final class Grading {
                 left -> shows.test(hunt(mark.submission(), ImmutableSet.copyOf(left), seed)));
     }
 
-    /** Throws a {@link RunStoppedException} if a run was stopped. */
+    /// Throws a [RunStoppedException] if a run was stopped.
     private Mark hunt(Submission submission, ImmutableSet<Variation> variations, List<Seed> seeds) {
         List<GradedRun> runs = new ArrayList<>();
         Optional<ProgramException> obstacle = Optional.empty();
@@ -224,7 +214,7 @@ public final class Grading {
         return Mark.of(submission, variations, runs, obstacle);
     }
 
-    /** Adds a run for each seed. Wall time only causes a remark, so that a busy machine gives the same marks. */
+    /// Adds a run for each seed. Wall time only causes a remark, so that a busy machine gives the same marks.
     private void hunt(
             Submission submission, ImmutableSet<Variation> variations, List<Seed> seeds, List<GradedRun> runs) {
         ScenarioDraft draft = submission.varied(variations);
@@ -246,7 +236,7 @@ public final class Grading {
         }
     }
 
-    /** The scenario with its seed as it is run. */
+    /// The scenario with its seed as it is run.
     public Scenario aimed(Scenario scenario) {
         return plan.isAimed() ? AimedFaults.of(scenario, events, new TimeLimit(plan.runLimit())) : scenario;
     }
@@ -278,7 +268,7 @@ public final class Grading {
                 incidents.idleRules());
     }
 
-    /** Makes one run within the limit of processor time. */
+    /// Makes one run within the limit of processor time.
     private RunResult evaluate(Scenario scenario, int planned, Incidents incidents, TraceSink... listeners) {
         TimeLimit limit = new TimeLimit(plan.runLimit());
         SimulatedRun simulation = new SimulatedRun(scenario, events, incidents, limit);

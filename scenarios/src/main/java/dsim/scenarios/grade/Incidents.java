@@ -19,16 +19,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Notices the programs of a run that end with an error or raise an exception, and whose they are. */
+/// Notices the programs of a run that end with an error or raise an exception, and whose they are.
 final class Incidents implements StepListener, StateSink {
 
-    /**
-     * Defects of the source. Other exceptions depend on values, which the command line or a built-in host may have
-     * spoilt.
-     */
+    /// Defects of the source. Other exceptions depend on values, which the command line or a built-in host may have
+    /// spoilt.
     private static final Pattern DEFECT = Pattern.compile("(?:Syntax|Indentation|Tab|Name)Error");
 
-    /** Many programs reject their command line with status 0. */
+    /// Many programs reject their command line with status 0.
     private static final Pattern USAGE = Pattern.compile("(?i)\\busage\\b|argument");
 
     private static final int QUOTED = 160;
@@ -127,7 +125,7 @@ final class Incidents implements StepListener, StateSink {
         return words == null ? "" : " after " + words;
     }
 
-    /** The first incident of each kind. */
+    /// The first incident of each kind.
     ImmutableMap<GradedRun.Note, String> first() {
         return ImmutableMap.copyOf(first);
     }

@@ -13,26 +13,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Collects what has points in one run: the duties of its checkers, and its checks with the key {@code points}.
- *
- * <p>Each duty has its own column of points. dsim decides which column a result belongs to by the position of the check
- * in {@code expect}, and by the name that a checker passes to {@code run.duty}. So the class list can change the
- * wording of a check for one student, and the points still go into the same column. Two checkers can also use the same
- * name for different duties. If two columns would have the same heading, the second gets a number, as in {@code result
- * #2}.
- */
+/// Collects what has points in one run: the duties of its checkers, and its checks with the key `points`.
+///
+/// Each duty has its own column of points. dsim decides which column a result belongs to by the position of the check
+/// in `expect`, and by the name that a checker passes to `run.duty`. So the class list can change the wording of a
+/// check for one student, and the points still go into the same column. Two checkers can also use the same name for
+/// different duties. If two columns would have the same heading, the second gets a number, as in `result #2`.
 final class JudgedDuties {
 
     private JudgedDuties() {}
 
-    /**
-     * The duties of a finished run. None passes if the run was not the test that the scenario plans.
-     *
-     * @param result the result that decides the seed
-     * @param drawn the run with the seed's random faults, whose checkers have judged duties
-     * @param checks the checks with points, by their position in the scenario
-     */
+    /// The duties of a finished run. None passes if the run was not the test that the scenario plans.
+    ///
+    /// @param result the result that decides the seed
+    /// @param drawn the run with the seed's random faults, whose checkers have judged duties
+    /// @param checks the checks with points, by their position in the scenario
     static ImmutableList<Duty> of(RunResult result, RunResult drawn, Map<Integer, Duty> checks) {
 
         List<Duty> all = new ArrayList<>(drawn.duties());

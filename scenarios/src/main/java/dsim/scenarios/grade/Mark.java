@@ -21,22 +21,21 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The result of one student. A pass needs evidence in every seed, a failure is the program's own, and all else is open.
- *
- * <p>A program with another file name is open, but a folder without any program fails. A program that exits at once
- * fails only if the cause is a syntax error or an undefined name. An f-string that needs a newer Python does not count
- * as a syntax error.
- *
- * <p>A student who is on the list but has no folder gets the result {@code open} (undecided). A missing submission does
- * not affect the exit code of {@code grade}.
- *
- * @param variations the variations that the seeds drew
- * @param runs in the order of the seeds; they end early where further seeds would tell nothing new
- * @param obstacle why the next run had no result
- * @param need the variations without which the first failing or untested seed passes
- * @param varied what only a variation shows, where there are points; the runs then have no variations
- */
+/// The result of one student. A pass needs evidence in every seed, a failure is the program's own, and all else is
+/// open.
+///
+/// A program with another file name is open, but a folder without any program fails. A program that exits at once fails
+/// only if the cause is a syntax error or an undefined name. An f-string that needs a newer Python does not count as a
+/// syntax error.
+///
+/// A student who is on the list but has no folder gets the result `open` (undecided). A missing submission does not
+/// affect the exit code of `grade`.
+///
+/// @param variations the variations that the seeds drew
+/// @param runs in the order of the seeds; they end early where further seeds would tell nothing new
+/// @param obstacle why the next run had no result
+/// @param need the variations without which the first failing or untested seed passes
+/// @param varied what only a variation shows, where there are points; the runs then have no variations
 public record Mark(
         Submission submission,
         ImmutableSet<Variation> variations,
@@ -47,21 +46,17 @@ public record Mark(
 
     static final String NO_FAULT_HIT = "no random fault had an effect";
 
-    /**
-     * The variations that a failure needs.
-     *
-     * @param passesWithout whether the student passes with all seeds if they are left out
-     */
+    /// The variations that a failure needs.
+    ///
+    /// @param passesWithout whether the student passes with all seeds if they are left out
     public record Need(ImmutableList<Variation> variations, boolean passesWithout) {}
 
-    /**
-     * A result that is worse with variations than without. It costs no points, so the teacher decides on it.
-     *
-     * @param what the duties or checks that fail, or why the result is open
-     * @param needs the variations that this needs, in words
-     * @param variations the variations that the seeds drew
-     * @param isOfPlan whether the seed shows the finding only without its random faults
-     */
+    /// A result that is worse with variations than without. It costs no points, so the teacher decides on it.
+    ///
+    /// @param what the duties or checks that fail, or why the result is open
+    /// @param needs the variations that this needs, in words
+    /// @param variations the variations that the seeds drew
+    /// @param isOfPlan whether the seed shows the finding only without its random faults
     public record Varied(
             String what, String needs, Finding finding, ImmutableSet<Variation> variations, boolean isOfPlan) {
 
@@ -82,7 +77,7 @@ public record Mark(
         }
     }
 
-    /** Why a student has a result. */
+    /// Why a student has a result.
     public enum Kind {
         PASSED(Result.PASSED, "passed"),
         NO_FOLDER(Result.OPEN, "no folder"),
@@ -117,11 +112,9 @@ public record Mark(
         }
     }
 
-    /**
-     * The reason for a result.
-     *
-     * @param run the index of the seed that shows it
-     */
+    /// The reason for a result.
+    ///
+    /// @param run the index of the seed that shows it
     public record Finding(Kind kind, int run, String observed) {}
 
     static Mark of(
@@ -133,7 +126,7 @@ public record Mark(
                 submission, variations, ImmutableList.copyOf(runs), obstacle, Optional.empty(), Optional.empty());
     }
 
-    /** The first reason that applies. */
+    /// The first reason that applies.
     public Finding finding() {
         boolean hasOtherWording = hasOtherWording();
         return submission
@@ -154,19 +147,19 @@ public record Mark(
                 .orElse(new Finding(Kind.PASSED, 0, ""));
     }
 
-    /** A remark on this mark, followed by the allowed exception of the run that has kept it from passing. */
+    /// A remark on this mark, followed by the allowed exception of the run that has kept it from passing.
     String withException(String remark) {
         return result() == Result.PASSED
                 ? remark
                 : decidingRun().map(run -> run.withException(remark)).orElse(remark);
     }
 
-    /** The run that shows the finding; empty if that seed has no run. */
+    /// The run that shows the finding; empty if that seed has no run.
     Optional<GradedRun> decidingRun() {
         return runs.stream().skip(finding().run()).findFirst();
     }
 
-    /** The seed behind the result, if it shows that result only without its random faults. */
+    /// The seed behind the result, if it shows that result only without its random faults.
     public Optional<Seed> seedOfPlan() {
         return decidingRun().filter(run -> run.summary().isDecidedByPlan()).map(GradedRun::seed);
     }
@@ -179,7 +172,7 @@ public record Mark(
                 run -> run.summary().faults());
     }
 
-    /** The reason why the runs do not pass, although the student's program has failed no check. */
+    /// The reason why the runs do not pass, although the student's program has failed no check.
     private Finding whyOpen(boolean hasOtherWording) {
         ImmutableSetMultimap<String, Evidence.FinalState> ending = ending();
         return first(
@@ -247,7 +240,7 @@ public record Mark(
         return finding().kind().result();
     }
 
-    /** The runs in which a check has failed by the student's fault. */
+    /// The runs in which a check has failed by the student's fault.
     public List<GradedRun> failedRuns() {
         boolean hasOtherWording = hasOtherWording();
         return finding().kind().result() != Result.FAILED
@@ -257,30 +250,30 @@ public record Mark(
                         .toList();
     }
 
-    /** How many runs have neither passed nor failed. */
+    /// How many runs have neither passed nor failed.
     long openRuns() {
         Outcomes all = outcomes();
         return all.failed() + all.vacuous() - failedRuns().size();
     }
 
-    /** In how many runs a program of the student has ended with a status other than 0. */
+    /// In how many runs a program of the student has ended with a status other than 0.
     long runsWithExit() {
         return runs.stream().filter(run -> exit(run).isPresent()).count();
     }
 
-    /** The names of the duties, and of the checks without duties, that have failed with any seed. */
+    /// The names of the duties, and of the checks without duties, that have failed with any seed.
     ImmutableMap<Duty.Id, String> checks() {
         return failedRuns().stream()
                 .flatMap(run -> failedIn(run).stream())
                 .collect(ImmutableMap.toImmutableMap(CheckResult::id, CheckResult::name, (first, _) -> first));
     }
 
-    /** The duties, and the checks without duties, that have failed in one run. */
+    /// The duties, and the checks without duties, that have failed in one run.
     List<CheckResult> failedIn(GradedRun run) {
         return run.ownFailures(hasOtherWording()).stream().flatMap(run::byDuty).toList();
     }
 
-    /** The names of some variations, as they apply to the run that decides this mark. */
+    /// The names of some variations, as they apply to the run that decides this mark.
     String nouns(List<Variation> some) {
         return decidingRun().map(run -> run.nouns(some)).orElseGet(() -> Variation.nouns(some));
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The columns with the points of a class. */
+/// The columns with the points of a class.
 final class PointsReport {
 
     private final ImmutableList<Duty> duties;
@@ -26,7 +26,7 @@ final class PointsReport {
         return byStudent.computeIfAbsent(mark.submission().student(), _ -> Score.of(mark, duties));
     }
 
-    /** The table for people. */
+    /// The table for people.
     Table table(Function<Mark, Object> student) {
         Table.Columns<Mark> table = Table.of("", "Points", marks)
                 .words("", "student", student)
@@ -36,7 +36,7 @@ final class PointsReport {
         return DistinctNames.ofColumns(withRemarks(withDuties(table)).build());
     }
 
-    /** Adds the columns for CSV and JSON, if there are duties. */
+    /// Adds the columns for CSV and JSON, if there are duties.
     Table.Columns<Mark> addTo(Table.Columns<Mark> data) {
         return duties.isEmpty()
                 ? data

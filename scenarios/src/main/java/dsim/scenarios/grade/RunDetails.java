@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/**
- * Converts the parts of a {@link GradedRun} that its summary lacks to JSON and back. Only the build that wrote a
- * journal reads it.
- */
+/// Converts the parts of a [GradedRun] that its summary lacks to JSON and back. Only the build that wrote a journal
+/// reads it.
 final class RunDetails {
 
     private RunDetails() {}

@@ -19,16 +19,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The points of one student. As with the {@link Mark}, a duty passes if it does with every seed, fails if it does by
- * the student's fault with any, and is open otherwise.
- */
+/// The points of one student. As with the [Mark], a duty passes if it does with every seed, fails if it does by the
+/// student's fault with any, and is open otherwise.
 record Score(ImmutableList<Duty> duties) {
 
-    /**
-     * The duties that any of these students were given, in their order. A checker names none for a program that it
-     * cannot judge. If the class list changes the wording of a check, its duty has the most frequent wording.
-     */
+    /// The duties that any of these students were given, in their order. A checker names none for a program that it
+    /// cannot judge. If the class list changes the wording of a check, its duty has the most frequent wording.
     static ImmutableList<Duty> dutiesOf(Stream<Mark> marks) {
         return marks
                 .flatMap(mark -> Stream.concat(
@@ -116,14 +112,13 @@ record Score(ImmutableList<Duty> duties) {
                         result.nodes());
     }
 
-    /** The points of the duties with a result. */
+    /// The points of the duties with a result.
     BigDecimal points(Status status) {
         return sum(duties.stream().filter(duty -> duty.status() == status));
     }
 
-    /**
-     * What the checkers could not verify in the duties that have earned their points; empty if they have named nothing.
-     */
+    /// What the checkers could not verify in the duties that have earned their points; empty if they have named
+    /// nothing.
     String unverified() {
         return duties.stream()
                 .filter(duty -> duty.status() == Status.PASS && !duty.reason().isEmpty())
@@ -139,7 +134,7 @@ record Score(ImmutableList<Duty> duties) {
         return duties.map(Duty::points).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    /** The score in words, such as {@code 7 of 10 points, 2 open}. */
+    /// The score in words, such as `7 of 10 points, 2 open`.
     @Override
     public String toString() {
         BigDecimal open = points(Status.VACUOUS);

@@ -8,7 +8,7 @@ import dsim.scenarios.grade.roster.StudentList;
 import java.util.List;
 import java.util.Optional;
 
-/** Tracks which student has submitted each seed, and to which student the seed was assigned. */
+/// Tracks which student has submitted each seed, and to which student the seed was assigned.
 final class SeedOwners {
 
     private static final int NAMED_MAX = 3;
@@ -24,7 +24,7 @@ final class SeedOwners {
         parse(seed).ifPresent(valid -> records.put(valid, record));
     }
 
-    /** Why a record cannot be accepted with its seed. Which of two equal records is the copy, they do not show. */
+    /// Why a record cannot be accepted with its seed. Which of two equal records is the copy, they do not show.
     Optional<String> objection(String record, String seed) {
         return parse(seed).flatMap(valid -> {
             List<String> others = records.get(valid).stream()
@@ -43,12 +43,12 @@ final class SeedOwners {
         });
     }
 
-    /** The name beside a seed in the list. */
+    /// The name beside a seed in the list.
     Optional<String> student(String seed) {
         return students.flatMap(list -> parse(seed).map(list.names()::get));
     }
 
-    /** The seeds of the list that no record has. */
+    /// The seeds of the list that no record has.
     List<Seed> missing() {
         return students.stream()
                 .flatMap(list -> list.names().keySet().stream())

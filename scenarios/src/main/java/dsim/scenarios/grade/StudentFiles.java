@@ -12,10 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Loads the files of a scenario, and notes those that a student's folder lacks. So what remains invalid is the
- * scenario's fault.
- */
+/// Loads the files of a scenario, and notes those that a student's folder lacks. So what remains invalid is the
+/// scenario's fault.
 public final class StudentFiles implements ResourceLoader {
 
     private static final int DEPTH_MAX = 3;
@@ -26,11 +24,9 @@ public final class StudentFiles implements ResourceLoader {
     private final String folder;
     private final Set<String> missing = new LinkedHashSet<>();
 
-    /**
-     * Creates a loader.
-     *
-     * @param folder the student's, from the directory
-     */
+    /// Creates a loader.
+    ///
+    /// @param folder the student's, from the directory
     public StudentFiles(Path directory, String folder) {
         this.files = ResourceLoader.folder(directory);
         this.directory = directory;
@@ -73,7 +69,7 @@ public final class StudentFiles implements ResourceLoader {
         return true;
     }
 
-    /** The files that the scenario needs and the folder lacks, and the programs that the folder contains instead. */
+    /// The files that the scenario needs and the folder lacks, and the programs that the folder contains instead.
     public Optional<Submission.Lack> lack() {
         if (missing.isEmpty()) {
             return Optional.empty();

@@ -24,18 +24,16 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The work of one student.
- *
- * @param draft the scenario with the student's folder and values, without variations
- * @param groups the groups that run the student's programs
- * @param teachers the groups that run the teacher's own programs
- * @param checksWithPoints by their position in the scenario
- * @param checkers the files of the checkers, by their position in the scenario
- * @param cells the student's other cells in the class list
- * @param lack the files that are missing, if any
- * @param plan what each seed also runs without random faults
- */
+/// The work of one student.
+///
+/// @param draft the scenario with the student's folder and values, without variations
+/// @param groups the groups that run the student's programs
+/// @param teachers the groups that run the teacher's own programs
+/// @param checksWithPoints by their position in the scenario
+/// @param checkers the files of the checkers, by their position in the scenario
+/// @param cells the student's other cells in the class list
+/// @param lack the files that are missing, if any
+/// @param plan what each seed also runs without random faults
 public record Submission(
         String student,
         String folder,
@@ -49,14 +47,12 @@ public record Submission(
         PlannedFaultsOnly plan,
         Untested untested) {
 
-    /**
-     * Files that a folder lacks.
-     *
-     * @param kind whether there is no folder, no program, or other programs that may be meant
-     */
+    /// Files that a folder lacks.
+    ///
+    /// @param kind whether there is no folder, no program, or other programs that may be meant
     public record Lack(String text, Mark.Kind kind) {}
 
-    /** The work of a student, with the scenario as it was read for that folder. */
+    /// The work of a student, with the scenario as it was read for that folder.
     public static Submission of(
             String student,
             String folder,
@@ -85,7 +81,7 @@ public record Submission(
                 PlannedFaultsOnly.untestedIn(reading));
     }
 
-    /** A student of the class list who has the same scenario as this one, but no folder. */
+    /// A student of the class list who has the same scenario as this one, but no folder.
     public Submission withoutFolder(String absent, ImmutableMap<String, String> ownCells) {
         Lack none = new Lack("the class list names this student, but no folder has that name", Mark.Kind.NO_FOLDER);
         return new Submission(
@@ -106,7 +102,7 @@ public record Submission(
         return !folder.isEmpty();
     }
 
-    /** A duty of the class as this student has it. It is empty if the class list gives this student other checks. */
+    /// A duty of the class as this student has it. It is empty if the class list gives this student other checks.
     Optional<Duty> own(Duty ofClass) {
         Duty.Id id = ofClass.id();
         if (id.checker().isEmpty()) {
@@ -151,7 +147,7 @@ public record Submission(
         return checks.buildOrThrow();
     }
 
-    /** The scenario in which the seed draws these variations of the student's programs. */
+    /// The scenario in which the seed draws these variations of the student's programs.
     public ScenarioDraft varied(Set<Variation> variations) {
         return Variations.drawn(draft, compiled(draft), variations, teachers);
     }

@@ -16,7 +16,7 @@ import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Stops a run that takes too much processor time, so that one student does not hold up the class. */
+/// Stops a run that takes too much processor time, so that one student does not hold up the class.
 final class TimeLimit implements StepListener {
 
     private final ProcessorTime time = new ProcessorTime();
@@ -59,12 +59,10 @@ final class TimeLimit implements StepListener {
         return ImmutableSet.of(TraceEvent.Kind.SEND, TraceEvent.Kind.OBSERVATION);
     }
 
-    /**
-     * Reports a stopped run.
-     *
-     * @param exit how a program has given up before, if one has
-     * @throws ProgramException if the limit was exceeded
-     */
+    /// Reports a stopped run.
+    ///
+    /// @param exit how a program has given up before, if one has
+    /// @throws ProgramException if the limit was exceeded
     void check(RunResult result, Optional<String> exit) {
         if (isExceeded) {
             throw new ProgramException("seed " + result.scenario().seed() + " had reached only "

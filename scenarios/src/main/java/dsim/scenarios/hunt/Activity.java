@@ -14,17 +14,15 @@ import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
-/**
- * How much happened in a run. A pass means little if hardly anything did.
- *
- * @param faults the number of faults that had an effect
- * @param leaderChanges how often another node took over as the leader
- * @param answered the number of answered operations of clients or, without operations, of completed requests
- */
+/// How much happened in a run. A pass means little if hardly anything did.
+///
+/// @param faults the number of faults that had an effect
+/// @param leaderChanges how often another node took over as the leader
+/// @param answered the number of answered operations of clients or, without operations, of completed requests
 public record Activity(long faults, boolean hasLeader, long leaderChanges, boolean hasOperations, long answered)
         implements Serializable {
 
-    /** The medians of many runs. A figure is empty if no run had a leader, or an operation. */
+    /// The medians of many runs. A figure is empty if no run had a leader, or an operation.
     public record Typical(long faults, OptionalLong leaderChanges, OptionalLong answered) {
 
         static Typical of(List<Activity> runs) {
@@ -48,7 +46,7 @@ public record Activity(long faults, boolean hasLeader, long leaderChanges, boole
         }
     }
 
-    /** Counts the operations of a run. */
+    /// Counts the operations of a run.
     static final class Counter implements TraceSink {
 
         private boolean hasOperations;

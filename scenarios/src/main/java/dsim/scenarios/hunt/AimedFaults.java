@@ -23,27 +23,23 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 
-/**
- * Moves the random faults of half of the seeds to instants at which messages travel. Faults at uniform times seldom
- * meet a commit that takes a few milliseconds. The instants come from a run with the same seed and without random
- * faults, which is the same up to the first of them. A storm has so many faults that it is not aimed.
- */
+/// Moves the random faults of half of the seeds to instants at which messages travel. Faults at uniform times seldom
+/// meet a commit that takes a few milliseconds. The instants come from a run with the same seed and without random
+/// faults, which is the same up to the first of them. A storm has so many faults that it is not aimed.
 public final class AimedFaults {
 
     private static final long MICRO = 1_000;
 
     private AimedFaults() {}
 
-    /**
-     * The scenario with its random faults listed and aimed; itself if it has none, or if its seed does not aim.
-     *
-     * @param listeners may stop the run
-     */
+    /// The scenario with its random faults listed and aimed; itself if it has none, or if its seed does not aim.
+    ///
+    /// @param listeners may stop the run
     public static Scenario of(Scenario scenario, TraceSink... listeners) {
         return at(scenario, times(scenario, listeners));
     }
 
-    /** When each random fault begins, in nanoseconds; empty if the seed does not aim. This takes a run. */
+    /// When each random fault begins, in nanoseconds; empty if the seed does not aim. This takes a run.
     static ImmutableLongArray times(Scenario scenario, TraceSink... listeners) {
         Rng rng = new Rng(StreamKey.of(scenario.seed(), "aim"));
         if (scenario.chaos().isEmpty() || scenario.hasStorm() || rng.chance(0.5)) {
@@ -56,7 +52,7 @@ public final class AimedFaults {
                 chaos.draw(scenario.seed()).entries().stream().mapToLong(fault -> aimed(fault, chaos, instants, rng)));
     }
 
-    /** The scenario with its random faults listed at these {@linkplain #times times}. */
+    /// The scenario with its random faults listed at these [times][#times].
     static Scenario at(Scenario scenario, ImmutableLongArray times) {
         if (times.isEmpty()) {
             return scenario;
@@ -71,7 +67,7 @@ public final class AimedFaults {
         return scenario.withDrawnFaults().withFaults(scenario.faults().and(new FaultSchedule(aimed)));
     }
 
-    /** The first microsecond after each sending and each arrival. */
+    /// The first microsecond after each sending and each arrival.
     private static Collection<NavigableSet<Long>> instantsByType(Scenario calm, TraceSink... listeners) {
         Map<String, NavigableSet<Long>> instants = new LinkedHashMap<>();
         TraceSink messages = event -> {
@@ -84,9 +80,7 @@ public final class AimedFaults {
         return instants.values();
     }
 
-    /**
-     * Each type is equally likely, so that heartbeats do not draw all faults. The fault still ends within the window.
-     */
+    /// Each type is equally likely, so that heartbeats do not draw all faults. The fault still ends within the window.
     private static long aimed(
             FaultSchedule.Entry fault, Chaos chaos, Collection<NavigableSet<Long>> instants, Rng rng) {
         long first = chaos.from().toNanos();

@@ -20,13 +20,11 @@ import dsim.trace.TraceSink;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Ends a run that split or merged writes keep far busier than whole writes do. A program that expects one message from
- * each {@code recv}, and retries at once, would otherwise need hours for a second of virtual time.
- *
- * <p>At 10,000 events, and after each fourfold growth, the same seed is run with whole writes, for at most a tenth as
- * many events. If that is enough to reach the end, the writes are the cause.
- */
+/// Ends a run that split or merged writes keep far busier than whole writes do. A program that expects one message from
+/// each `recv`, and retries at once, would otherwise need hours for a second of virtual time.
+///
+/// At 10,000 events, and after each fourfold growth, the same seed is run with whole writes, for at most a tenth as
+/// many events. If that is enough to reach the end, the writes are the cause.
 final class BusyWrites implements StepListener {
     private static final int FACTOR = 10;
     private static final int GROWTH = 4;
@@ -52,7 +50,7 @@ final class BusyWrites implements StepListener {
                 && program.writes() == ProgramSettings.Writes.RANDOM;
     }
 
-    /** Why the run was ended; empty if it was not. */
+    /// Why the run was ended; empty if it was not.
     Optional<String> reason() {
         return reason;
     }
@@ -91,7 +89,7 @@ final class BusyWrites implements StepListener {
                 + ". The program probably expects one message from each recv, and retries at once";
     }
 
-    /** The scenario with whole writes in all groups that leave their writes to the seed. */
+    /// The scenario with whole writes in all groups that leave their writes to the seed.
     static Scenario withWholeWrites(Scenario varied) {
         List<Group> groups =
                 Lists.transform(varied.groups(), group -> drawsWrites(group) ? withWholeWrites(group) : group);

@@ -29,37 +29,33 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * The reason why a run is vacuous, and how its programs ended. A comparison of the endings of many runs finds programs
- * that hang.
- *
- * @param lack why the run is {@linkplain RunOutcome#VACUOUS vacuous}, or stalled by a storm; otherwise empty
- * @param isCalm whether the run is {@linkplain RunOutcome#LEFT_OUT left out}
- * @param endings how each node's program has ended, except after an error, a crash or a pause
- */
+/// The reason why a run is vacuous, and how its programs ended. A comparison of the endings of many runs finds programs
+/// that hang.
+///
+/// @param lack why the run is [vacuous][RunOutcome#VACUOUS], or stalled by a storm; otherwise empty
+/// @param isCalm whether the run is [left out][RunOutcome#LEFT_OUT]
+/// @param endings how each node's program has ended, except after an error, a crash or a pause
 public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalState> endings) implements Serializable {
 
-    /** The state of a program at the end of a run. */
+    /// The state of a program at the end of a run.
     public enum FinalState {
-        /**
-         * The program has exited with status 0 in the first half of the run, before any node crashed. So it is meant to
-         * end, and has time to.
-         */
+        /// The program has exited with status 0 in the first half of the run, before any node crashed. So it is meant
+        /// to end, and has time to.
         FINISHED,
-        /** The program has exited with status 0 otherwise. */
+        /// The program has exited with status 0 otherwise.
         EXITED,
-        /** All its threads wait without a timeout. */
+        /// All its threads wait without a timeout.
         BLOCKED,
         RUNNING
     }
 
-    /** Follows which programs end, and which wait. */
+    /// Follows which programs end, and which wait.
     public static final class FinalStates implements StepListener, StateSink {
 
         private final Map<String, FinalState> byNode = new LinkedHashMap<>();
         private final Map<String, Long> finishedAtNanos = new HashMap<>();
 
-        /** A server also exits with 0 if its last thread dies. */
+        /// A server also exits with 0 if its last thread dies.
         private final Set<String> haveRaised = new HashSet<>();
 
         private boolean hasCrash;
@@ -86,7 +82,7 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
             }
         }
 
-        /** The endings, if a program can count on this much undisturbed time with every seed. */
+        /// The endings, if a program can count on this much undisturbed time with every seed.
         private ImmutableMap<String, FinalState> given(long calmNanos) {
             return ImmutableMap.copyOf(Maps.transformEntries(
                     byNode,
@@ -97,11 +93,9 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
         }
     }
 
-    /**
-     * The evidence of a run.
-     *
-     * @param written its scenario before the random faults were drawn
-     */
+    /// The evidence of a run.
+    ///
+    /// @param written its scenario before the random faults were drawn
     public static Evidence of(Judgement judgement, Scenario written, FinalStates endings) {
         RunResult result = judgement.result();
         RunOutcome outcome = judgement.countsAs();
@@ -132,30 +126,26 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
                         List.of(reason)));
     }
 
-    /** A clause on each planned fault that should have had an effect, and had none. */
+    /// A clause on each planned fault that should have had an effect, and had none.
     public static Stream<String> idleFaults(RunResult result) {
         return result.ledger().lines().stream()
                 .filter(FaultReport.Line::isIdle)
                 .map(fault -> "the fault '" + fault.entry().text() + "' had no effect");
     }
 
-    /**
-     * The outcome of the run, or vacuous if it has not failed but the endings of other runs show that a program hangs.
-     */
+    /// The outcome of the run, or vacuous if it has not failed but the endings of other runs show that a program hangs.
     public RunOutcome unlessHung(RunOutcome outcome, ImmutableSetMultimap<String, FinalState> ending) {
         return outcome != RunOutcome.FAIL && doubt(ending).isPresent() ? RunOutcome.VACUOUS : outcome;
     }
 
-    /** The endings of each node in some runs. */
+    /// The endings of each node in some runs.
     public static ImmutableSetMultimap<String, FinalState> ending(Stream<Evidence> runs) {
         return runs.flatMap(run -> run.endings.entrySet().stream())
                 .collect(ImmutableSetMultimap.toImmutableSetMultimap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /**
-     * Why the run is open; empty if it has passed. A server waits for ever too, so a program counts as hung only if it
-     * ends with another seed.
-     */
+    /// Why the run is open; empty if it has passed. A server waits for ever too, so a program counts as hung only if it
+    /// ends with another seed.
     public Optional<String> doubt(ImmutableSetMultimap<String, FinalState> ending) {
         for (Map.Entry<String, FinalState> here : endings.entrySet()) {
             String node = here.getKey();

@@ -5,16 +5,14 @@ import dsim.trace.TraceEvent;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Keeps the warnings about rules of {@code watch} from the repetition of a failed seed. The hunt stops a run at its
- * failure, so only the repetition shows that a rule never matches. A wrong rule, as for the release of a lock, may be
- * the cause of the failure.
- */
+/// Keeps the warnings about rules of `watch` from the repetition of a failed seed. The hunt stops a run at its failure,
+/// so only the repetition shows that a rule never matches. A wrong rule, as for the release of a lock, may be the cause
+/// of the failure.
 public final class IdleRuleWarnings implements StepListener {
 
     private List<String> warnings = List.of();
 
-    /** The warnings that the hunt does not give anyway. */
+    /// The warnings that the hunt does not give anyway.
     public Stream<String> notIn(Hunt.Result hunt) {
         return warnings.stream()
                 .filter(warning -> hunt.warnings().stream().noneMatch(given -> given.contains(warning)));

@@ -6,7 +6,7 @@ import dsim.trace.TraceEvent;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Collects the variations that could have changed any of the runs that it follows. */
+/// Collects the variations that could have changed any of the runs that it follows.
 public final class RelevantVariations implements StepListener {
 
     private final Set<Variation> variations = EnumSet.noneOf(Variation.class);

@@ -13,19 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Repeats runs, to notice code that is not deterministic. */
+/// Repeats runs, to notice code that is not deterministic.
 public final class Repetition {
 
     private static final int EVENTS_MAX = 200_000;
 
     private Repetition() {}
 
-    /**
-     * A warning, if a seed gives other events than it gave before.
-     *
-     * @param repeated a repetition that was made already; if it had the same events, its seed is not run again
-     * @param events may stop a run
-     */
+    /// A warning, if a seed gives other events than it gave before.
+    ///
+    /// @param repeated a repetition that was made already; if it had the same events, its seed is not run again
+    /// @param events may stop a run
     public static Optional<String> difference(SeedSearch search, Optional<RunResult> repeated, TraceSink... events) {
         for (Seed sample : search.result().samples()) {
             if (repeated.filter(run -> run.scenario().seed().value() == sample.value() && search.isRepeatedBy(run))
@@ -55,9 +53,7 @@ public final class Repetition {
         return Optional.empty();
     }
 
-    /**
-     * The first difference in a sentence; empty if the first {@value #EVENTS_MAX} events of both runs read the same.
-     */
+    /// The first difference in a sentence; empty if the first {@value #EVENTS_MAX} events of both runs read the same.
     public static Optional<String> firstDifference(Scenario scenario) {
         List<String> first = events(scenario);
         List<String> second = events(scenario);

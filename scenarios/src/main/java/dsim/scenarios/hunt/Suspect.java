@@ -13,17 +13,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the program to debug after a failure. */
+/// Finds the program to debug after a failure.
 public final class Suspect {
 
     private static final Pattern BETWEEN_NAMES = Pattern.compile("[^\\w-]+");
 
     private Suspect() {}
 
-    /**
-     * The node that the first failed check is about; otherwise the first program that has rules of {@code watch}, since
-     * checks judge their facts; otherwise the first program. Empty if no check has failed, or no node runs a program.
-     */
+    /// The node that the first failed check is about; otherwise the first program that has rules of `watch`, since
+    /// checks judge their facts; otherwise the first program. Empty if no check has failed, or no node runs a program.
     public static Optional<String> of(RunResult result) {
         List<String> programs = ProgramNode.all(result.scenario()).stream()
                 .sorted(Comparator.comparing(node -> node.config().watch().isEmpty()))
@@ -35,10 +33,8 @@ public final class Suspect {
                         .findFirst());
     }
 
-    /**
-     * Checks pass their nodes as data. Only the user's checker may name one in its message instead, as {@code assert}
-     * has to.
-     */
+    /// Checks pass their nodes as data. Only the user's checker may name one in its message instead, as `assert` has
+    /// to.
     private static Stream<String> named(Verdict verdict, RunResult result) {
         List<ExpectationSpec> claims = result.scenario().claims();
         int position = result.verdicts().indexOf(verdict);

@@ -12,25 +12,20 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
 
-/** A run in the simulator in which one node receives the messages of a file. */
+/// A run in the simulator in which one node receives the messages of a file.
 public final class OfflineRun {
 
     private OfflineRun() {}
 
-    /**
-     * The setting of the node's group that aligns its clock with the times of the file, such as
-     * {@code clock.offset=-5s}.
-     */
+    /// The setting of the node's group that aligns its clock with the times of the file, such as `clock.offset=-5s`.
     public static String clock(MessageFile<?> file) {
         return "clock.offset="
                 + Duration.between(TraceEvent.EPOCH, file.origin()).toNanos() + "ns";
     }
 
-    /**
-     * Runs a scenario.
-     *
-     * @param node the node that receives the messages
-     */
+    /// Runs a scenario.
+    ///
+    /// @param node the node that receives the messages
     public static <M> RunResult of(Scenario scenario, Address node, MessageFile<M> file, TraceSink... sinks) {
         ImmutableList<PlannedAction> messages = file.arrivals().stream()
                 .map(arrival -> new PlannedAction(

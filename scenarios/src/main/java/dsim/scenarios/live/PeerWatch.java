@@ -24,45 +24,41 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 
-/** Tells the user of a live command whom it has reached and what its observer warns of, while the run lasts. */
+/// Tells the user of a live command whom it has reached and what its observer warns of, while the run lasts.
 public final class PeerWatch implements TraceSink {
 
     private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long SILENT_AFTER_NANOS = Duration.ofSeconds(3).toNanos();
     private static final int PEERS_MAX = 10_000;
 
-    /**
-     * Trouble has lasted once so many looks in a row have seen it. Unlike time, looks do not pass while this process is
-     * stalled.
-     */
+    /// Trouble has lasted once so many looks in a row have seen it. Unlike time, looks do not pass while this process
+    /// is stalled.
     private static final int LASTING_LOOKS = 5;
 
     private final AdvisingObserver observer;
     private final HostControl<?> host;
     private final ImmutableMap<String, Address> nodes;
 
-    /** All peers that the observer has ever named, so that a peer still counts after the nodes have given up on it. */
+    /// All peers that the observer has ever named, so that a peer still counts after the nodes have given up on it.
     private final Set<Address> known = new LinkedHashSet<>();
 
-    /** The addresses from which messages have arrived, as events name them. */
+    /// The addresses from which messages have arrived, as events name them.
     private final Set<String> heard = new HashSet<>();
 
     private final Map<String, Long> firstSentAt = new HashMap<>();
     private List<String> printed = List.of();
     private int troubledLooks;
 
-    /**
-     * Watches a run. Register this sink as a {@linkplain LiveRun#listener listener} of the run.
-     *
-     * @param nodes the addresses of the run's own nodes by their names
-     */
+    /// Watches a run. Register this sink as a [listener][LiveRun#listener] of the run.
+    ///
+    /// @param nodes the addresses of the run's own nodes by their names
     public PeerWatch(AdvisingObserver observer, HostControl<?> host, ImmutableMap<String, Address> nodes) {
         this.observer = observer;
         this.host = host;
         this.nodes = nodes;
     }
 
-    /** Looks at the run once a second, and prints trouble that lasts, and its end, with its time. */
+    /// Looks at the run once a second, and prints trouble that lasts, and its end, with its time.
     public void printTo(ObjLongConsumer<String> output) {
         lookAt(LOOK_EVERY_NANOS, output);
     }
@@ -80,7 +76,7 @@ public final class PeerWatch implements TraceSink {
         });
     }
 
-    /** Whether peers have been unreachable for long enough to deserve advice. */
+    /// Whether peers have been unreachable for long enough to deserve advice.
     public boolean hasLasted() {
         return troubledLooks >= LASTING_LOOKS;
     }
@@ -104,7 +100,7 @@ public final class PeerWatch implements TraceSink {
                 .build();
     }
 
-    /** The state at a time since the run began; empty if the command runs no peer. */
+    /// The state at a time since the run began; empty if the command runs no peer.
     public Optional<ReachedPeers> reach(long now) {
         return observer.peers().map(peers -> reach(peers, now));
     }

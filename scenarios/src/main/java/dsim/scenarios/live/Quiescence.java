@@ -5,19 +5,15 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
 
-/**
- * Ends a live run when nothing more can happen, for {@code stop: {when: quiescent}}.
- *
- * <p>The run ends when the plan is done, no timer is set, and nothing has happened for half a second.
- */
+/// Ends a live run when nothing more can happen, for `stop: {when: quiescent}`.
+///
+/// The run ends when the plan is done, no timer is set, and nothing has happened for half a second.
 final class Quiescence implements TraceSink {
 
     static final long LOOK_EVERY_NANOS = Duration.ofMillis(100).toNanos();
 
-    /**
-     * Messages on their way are invisible. The host reads its sockets between any two looks, however busy the machine
-     * is.
-     */
+    /// Messages on their way are invisible. The host reads its sockets between any two looks, however busy the machine
+    /// is.
     private static final int QUIET_LOOKS = 5;
 
     private final HostControl<?> host;
@@ -34,7 +30,7 @@ final class Quiescence implements TraceSink {
         quietLooks = 0;
     }
 
-    /** Looks at the run now, and from then on regularly. */
+    /// Looks at the run now, and from then on regularly.
     void look() {
         quietLooks = host.isIdle() ? quietLooks + 1 : 0;
         if (quietLooks > QUIET_LOOKS) {

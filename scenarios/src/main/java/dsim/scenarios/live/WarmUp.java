@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Runs a copy of the nodes for a moment, so that the real run does not wait for class loading. */
+/// Runs a copy of the nodes for a moment, so that the real run does not wait for class loading.
 public final class WarmUp {
 
     private static final Duration AT_MOST = Duration.ofSeconds(2);
@@ -22,15 +22,13 @@ public final class WarmUp {
     private static final long LOOK_EVERY_NANOS = Duration.ofMillis(2).toNanos();
     private static final int REHEARSAL_LOOKS = 120;
 
-    /** The request is repeated, so that Java compiles the code that handles it. */
+    /// The request is repeated, so that Java compiles the code that handles it.
     private static final int LOOKS_PER_REQUEST = 8;
 
     private WarmUp() {}
 
-    /**
-     * Rehearses the start and the first request of a plan, whose checks may allow less time than the first message of a
-     * new process takes. Does nothing if the nodes talk to other programs, which would see the rehearsal.
-     */
+    /// Rehearses the start and the first request of a plan, whose checks may allow less time than the first message of
+    /// a new process takes. Does nothing if the nodes talk to other programs, which would see the rehearsal.
     public static void rehearse(LivePlan plan, AlgorithmRegistry registry, Function<Scenario, TraceSink> listener) {
         if (plan.simulated(registry).isEmpty()) {
             return;
@@ -44,7 +42,7 @@ public final class WarmUp {
         }
     }
 
-    /** Counts turns of the host instead of time, so that the rehearsal gets equally far on a busy machine. */
+    /// Counts turns of the host instead of time, so that the rehearsal gets equally far on a busy machine.
     private static void stopAfter(int looks, LiveRun copy) {
         if (looks % LOOKS_PER_REQUEST == 0) {
             copy.sendFirstRequest();
@@ -55,12 +53,10 @@ public final class WarmUp {
                         looks == 0 ? copy::stop : () -> stopAfter(looks - 1, copy));
     }
 
-    /**
-     * Sends one request to a copy of a server, in the background.
-     *
-     * @param plan without listen addresses
-     * @param server the name of the node that gets the request
-     */
+    /// Sends one request to a copy of a server, in the background.
+    ///
+    /// @param plan without listen addresses
+    /// @param server the name of the node that gets the request
     public static void start(LivePlan plan, AlgorithmRegistry registry, String server, byte[] request) {
         Thread thread = new Thread(() -> run(plan, registry, server, request), "dsim-warm-up");
         thread.setDaemon(true);

@@ -15,15 +15,13 @@ import dsim.fault.plan.FaultPeriod;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Removes the crashes of a storm that would take down more nodes of an algorithm than it tolerates. Planned crashes
- * count too.
- */
+/// Removes the crashes of a storm that would take down more nodes of an algorithm than it tolerates. Planned crashes
+/// count too.
 final class DownLimit {
 
     private record Outage(long from, long to, long nodes, boolean isAdded) {
 
-        /** An added crash must not change the past, so it does not count against a crash that begins before it. */
+        /// An added crash must not change the past, so it does not count against a crash that begins before it.
         boolean competesWith(Outage other) {
             long lastRelevantBegin = other.isAdded ? from : to;
             return other.from <= lastRelevantBegin && other.to >= from;
@@ -44,7 +42,7 @@ final class DownLimit {
         this.tolerance = algorithm.tolerance(group.program().config(), nodes.size());
     }
 
-    /** The drawn faults that all groups of a scenario tolerate. */
+    /// The drawn faults that all groups of a scenario tolerate.
     static FaultSchedule applyAll(Scenario scenario, FaultSchedule drawn) {
         FaultSchedule kept = drawn;
         for (Group group : scenario.groups()) {
@@ -102,7 +100,7 @@ final class DownLimit {
                 : FaultPeriod.latestEnd(fault, latestBegin, scenario.faults());
     }
 
-    /** How many of the algorithm's nodes a target may select. A role counts as one node. */
+    /// How many of the algorithm's nodes a target may select. A role counts as one node.
     private long mostHit(Target target) {
         return switch (target) {
             case Target.Nodes named ->

@@ -7,19 +7,15 @@ import dsim.fault.FaultSchedule.Entry;
 import dsim.fault.Target;
 import java.time.Duration;
 
-/**
- * Keeps a storm of {@code edition: 1} away from the planned faults, so that its records replay. Later storms give way
- * during the run.
- */
+/// Keeps a storm of `edition: 1` away from the planned faults, so that its records replay. Later storms give way during
+/// the run.
 final class FirstEditionStorm {
 
     private FirstEditionStorm() {}
 
-    /**
-     * Removes the crashes that would defeat a planned fault. A planned crash would miss a node that is already down,
-     * and that node would then restart. A planned restart of {@code last-crashed} would miss its node, which would then
-     * stay down for ever.
-     */
+    /// Removes the crashes that would defeat a planned fault. A planned crash would miss a node that is already down,
+    /// and that node would then restart. A planned restart of `last-crashed` would miss its node, which would then stay
+    /// down for ever.
     static FaultSchedule beside(FaultSchedule planned, FaultSchedule drawn) {
         return new FaultSchedule(drawn.entries().stream()
                 .filter(fault -> !fault.fault().kind().takesDown()

@@ -9,12 +9,12 @@ import dsim.check.Measurement;
 import dsim.check.MessageCounts;
 import java.util.function.ToLongFunction;
 
-/** The metrics of every run, independent of the algorithm. */
+/// The metrics of every run, independent of the algorithm.
 public final class RunMetrics {
 
     private static final Aggregate<MessageCounts> COUNTS = new Aggregate<>(MessageCounts::new);
 
-    /** The metrics that every run has. They read shared aggregates, which receive the events. */
+    /// The metrics that every run has. They read shared aggregates, which receive the events.
     public static final ImmutableList<MetricDefinition> ALL = ImmutableList.of(
             count("messages.sent", "messages sent, including those to nodes that are down", MessageCounts::sent),
             count("messages.delivered", "copies delivered", MessageCounts::delivered),
@@ -50,7 +50,7 @@ public final class RunMetrics {
         return COUNTS.metric(name, Unit.COUNT, doc, counts -> Measurement.of(1, (double) count.applyAsLong(counts)));
     }
 
-    /** The name of the metric that counts the requests with an outcome. */
+    /// The name of the metric that counts the requests with an outcome.
     public static String nameOf(ClientRequest.Outcome outcome) {
         return "requests." + outcome;
     }

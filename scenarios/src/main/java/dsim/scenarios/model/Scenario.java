@@ -26,25 +26,23 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * One experiment: nodes, network, faults, workload and expectations. Scenarios with equal content are equal,
- * independent of their source.
- *
- * @param name the name of its file without {@code .yaml}
- * @param question the question that the experiment answers; may be empty
- * @param expected the expected answer, written before the first run; may be empty
- * @param seed the random seed
- * @param stop the stop conditions
- * @param ties the order of simultaneous events
- * @param network the network between the nodes
- * @param groups the groups of nodes, in the order of the file
- * @param faults the planned faults
- * @param chaos additional random faults
- * @param workload the client requests, in the order of the file
- * @param claims the expectations
- * @param measures the metrics to report
- * @param sweep the parameters of a sweep; ignored by a single run
- */
+/// One experiment: nodes, network, faults, workload and expectations. Scenarios with equal content are equal,
+/// independent of their source.
+///
+/// @param name the name of its file without `.yaml`
+/// @param question the question that the experiment answers; may be empty
+/// @param expected the expected answer, written before the first run; may be empty
+/// @param seed the random seed
+/// @param stop the stop conditions
+/// @param ties the order of simultaneous events
+/// @param network the network between the nodes
+/// @param groups the groups of nodes, in the order of the file
+/// @param faults the planned faults
+/// @param chaos additional random faults
+/// @param workload the client requests, in the order of the file
+/// @param claims the expectations
+/// @param measures the metrics to report
+/// @param sweep the parameters of a sweep; ignored by a single run
 public record Scenario(
         String name,
         String question,
@@ -61,23 +59,21 @@ public record Scenario(
         ImmutableList<MetricDefinition> measures,
         Optional<Sweep> sweep) {
 
-    /** The supported version of the file format. */
+    /// The supported version of the file format.
     public static final int FORMAT = 1;
 
-    /** Compiles the text of a scenario. */
+    /// Compiles the text of a scenario.
     public interface Compiler {
 
-        /** Implements {@link Scenario#parse}. */
+        /// Implements [Scenario#parse].
         Scenario parse(String yaml);
     }
 
-    /**
-     * The scenario that a text describes, as a scenario file does. It can run all algorithms on the class path, and
-     * Java files, whose paths start in the working directory.
-     *
-     * @param yaml the content of a scenario file; unless it states a name, it is named {@code scenario}
-     * @throws IllegalArgumentException if anything is wrong; the message reports all errors with their positions
-     */
+    /// The scenario that a text describes, as a scenario file does. It can run all algorithms on the class path, and
+    /// Java files, whose paths start in the working directory.
+    ///
+    /// @param yaml the content of a scenario file; unless it states a name, it is named `scenario`
+    /// @throws IllegalArgumentException if anything is wrong; the message reports all errors with their positions
     public static Scenario parse(String yaml) {
         return ServiceLoader.load(Compiler.class, Scenario.class.getClassLoader())
                 .findFirst()
@@ -85,7 +81,7 @@ public record Scenario(
                 .parse(yaml);
     }
 
-    /** The distinct algorithms of the groups, in the order of the groups. */
+    /// The distinct algorithms of the groups, in the order of the groups.
     public ImmutableList<AlgorithmDefinition<?, ?, ?>> algorithms() {
         return groups.stream()
                 .<AlgorithmDefinition<?, ?, ?>>map(Group::algorithm)
@@ -93,34 +89,34 @@ public record Scenario(
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** The nodes of all groups, in the order of the file. Internal: may change in any release. */
+    /// The nodes of all groups, in the order of the file. Internal: may change in any release.
     public Stream<Address> nodes() {
         return nodes(_ -> true);
     }
 
-    /** The nodes of some groups, in the order of the file. Internal: may change in any release. */
+    /// The nodes of some groups, in the order of the file. Internal: may change in any release.
     public Stream<Address> nodes(Predicate<Group> isWanted) {
         return groups.stream().filter(isWanted).flatMap(group -> group.addresses().stream());
     }
 
-    /** Whether a run starts programs, which have the rights of the user. */
+    /// Whether a run starts programs, which have the rights of the user.
     public boolean hasPrograms() {
         return groups.stream().anyMatch(Group::runsPrograms);
     }
 
-    /** Whether the random faults are a storm. */
+    /// Whether the random faults are a storm.
     public boolean hasStorm() {
         return chaos.filter(Chaos::isStorm).isPresent();
     }
 
-    /** The groups whose nodes run an algorithm, in the order of the file. */
+    /// The groups whose nodes run an algorithm, in the order of the file.
     public ImmutableList<Group> groupsThatRun(AlgorithmDefinition<?, ?, ?> algorithm) {
         return groups.stream()
                 .filter(group -> group.algorithm().equals(algorithm))
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** The part of this scenario that concerns an algorithm which at least one group runs. */
+    /// The part of this scenario that concerns an algorithm which at least one group runs.
     public <C extends Record> Deployment<C> deployment(AlgorithmDefinition<C, ?, ?> algorithm) {
         ImmutableList<NodeGroup<C>> running = groupsThatRun(algorithm).stream()
                 .map(group -> new NodeGroup<>(
@@ -153,22 +149,22 @@ public record Scenario(
                 network::link);
     }
 
-    /** This scenario with another seed. */
+    /// This scenario with another seed.
     public Scenario withSeed(Seed other) {
         return with(other, stop, faults, chaos, workload, claims);
     }
 
-    /** This scenario with other planned faults. */
+    /// This scenario with other planned faults.
     public Scenario withFaults(FaultSchedule others) {
         return with(seed, stop, others, chaos, workload, claims);
     }
 
-    /** This scenario with other client requests. */
+    /// This scenario with other client requests.
     public Scenario withWorkload(ImmutableList<PlannedAction> actions) {
         return with(seed, stop, faults, chaos, actions, claims);
     }
 
-    /** This scenario with another network and other groups. Internal: may change in any release. */
+    /// This scenario with another network and other groups. Internal: may change in any release.
     public Scenario withTopology(NetworkPlan newNetwork, ImmutableList<Group> newGroups) {
         return new Scenario(
                 name,
@@ -187,7 +183,7 @@ public record Scenario(
                 sweep);
     }
 
-    /** The number of nodes that have not started by a time. Internal: may change in any release. */
+    /// The number of nodes that have not started by a time. Internal: may change in any release.
     public long nodesStartingAfter(Duration time) {
         return groups.stream()
                 .flatMap(Group::startTimes)
@@ -195,7 +191,7 @@ public record Scenario(
                 .count();
     }
 
-    /** This scenario with an earlier end. Later faults and client requests are omitted. */
+    /// This scenario with an earlier end. Later faults and client requests are omitted.
     public Scenario until(Duration end) {
         boolean isCut = stop.isCut()
                 || Stream.concat(
@@ -215,11 +211,9 @@ public record Scenario(
                 claims);
     }
 
-    /**
-     * This scenario with the random faults of its seed listed after the planned faults, to which they
-     * {@linkplain FaultSchedule.Entry#isRandom give way}. The deadline of an {@code eventually} does not begin before
-     * the random faults are over.
-     */
+    /// This scenario with the random faults of its seed listed after the planned faults, to which they
+    /// [give way][FaultSchedule.Entry#isRandom]. The deadline of an `eventually` does not begin before the random
+    /// faults are over.
     public Scenario withDrawnFaults() {
         if (chaos.isEmpty()) {
             return this;
@@ -253,9 +247,7 @@ public record Scenario(
                 .collect(ImmutableList.toImmutableList()));
     }
 
-    /**
-     * This scenario with the requests of its seed, after the written ones, in place of the patterns of its workload.
-     */
+    /// This scenario with the requests of its seed, after the written ones, in place of the patterns of its workload.
     public Scenario withDrawnRequests() {
         return withWorkload(Stream.concat(
                         workload.stream().filter(action -> !action.isPattern()),
@@ -263,10 +255,8 @@ public record Scenario(
                 .collect(ImmutableList.toImmutableList()));
     }
 
-    /**
-     * The requests that the patterns of the workload give for this seed, sorted by time. Each pattern has its own
-     * stream.
-     */
+    /// The requests that the patterns of the workload give for this seed, sorted by time. Each pattern has its own
+    /// stream.
     public ImmutableList<PlannedAction.Drawn> drawRequests() {
         List<PlannedAction> patterns =
                 workload.stream().filter(PlannedAction::isPattern).toList();

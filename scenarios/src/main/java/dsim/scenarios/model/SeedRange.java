@@ -4,20 +4,16 @@ import com.google.common.collect.ImmutableList;
 import dsim.random.Seed;
 import java.util.stream.LongStream;
 
-/**
- * Consecutive seeds.
- *
- * @param size the number of seeds; at least 1
- */
+/// Consecutive seeds.
+///
+/// @param size the number of seeds; at least 1
 public record SeedRange(Seed first, long size) {
 
     private static final long SIZE_MAX = 10_000_000;
 
-    /**
-     * Reads a range such as {@code 1..30}, a number of seeds such as {@code 30}, or one seed that is no decimal number.
-     *
-     * @throws IllegalArgumentException if the text is invalid; the message is shown to the user
-     */
+    /// Reads a range such as `1..30`, a number of seeds such as `30`, or one seed that is no decimal number.
+    ///
+    /// @throws IllegalArgumentException if the text is invalid; the message is shown to the user
     public static SeedRange parse(String text) {
         if (text.matches("0+")) {
             throw new IllegalArgumentException("expected at least one seed. For the seed 0, write 0..0");
@@ -36,7 +32,7 @@ public record SeedRange(Seed first, long size) {
         return new SeedRange(first, more + 1);
     }
 
-    /** Whether a text is a bare decimal number, which means the seeds from 1 to that number. */
+    /// Whether a text is a bare decimal number, which means the seeds from 1 to that number.
     public static boolean isCount(String text) {
         return text.matches("[0-9]+");
     }

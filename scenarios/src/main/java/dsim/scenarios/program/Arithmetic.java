@@ -2,7 +2,7 @@ package dsim.scenarios.program;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/** Evaluates whole numbers, {@code n} and {@code nn} with {@code + - * / %} and parentheses. Division rounds down. */
+/// Evaluates whole numbers, `n` and `nn` with `+ - * / %` and parentheses. Division rounds down.
 final class Arithmetic {
 
     private static final int LENGTH_MAX = 100;
@@ -18,11 +18,9 @@ final class Arithmetic {
         this.groupSize = groupSize;
     }
 
-    /**
-     * The value of an expression.
-     *
-     * @throws IllegalArgumentException if it has none
-     */
+    /// The value of an expression.
+    ///
+    /// @throws IllegalArgumentException if it has none
     static long value(String expression, long n, long groupSize) {
         String problem = "cannot compute {" + expression + "} for n = " + n + ": write arithmetic such as {6000+n}";
         checkArgument(expression.length() <= LENGTH_MAX, problem);

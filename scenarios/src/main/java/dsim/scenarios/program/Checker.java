@@ -14,34 +14,30 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
 
-/**
- * The check {@code {checker: FILE}}: a program of the user judges the finished run. Its condition only holds the place
- * of the verdict, which {@link Programs#check} gives.
- *
- * <p>If the checker raises an exception other than a failed {@code assert}, or uses more than a minute of processor
- * time, dsim exits with code 2. But if both the checker and a tested program have raised an exception, dsim blames the
- * program, and the check fails.
- *
- * @param folder the absolute path of the directory that has the file
- * @param file the name of the file
- * @param cells texts that the scenario gives it
- */
+/// The check `{checker: FILE}`: a program of the user judges the finished run. Its condition only holds the place of
+/// the verdict, which [Programs#check] gives.
+///
+/// If the checker raises an exception other than a failed `assert`, or uses more than a minute of processor time, dsim
+/// exits with code 2. But if both the checker and a tested program have raised an exception, dsim blames the program,
+/// and the check fails.
+///
+/// @param folder the absolute path of the directory that has the file
+/// @param file the name of the file
+/// @param cells texts that the scenario gives it
 public record Checker<C>(String folder, String file, ImmutableMap<String, String> cells)
         implements BiFunction<Deployment<C>, SharedAggregates, Condition>, CheckKind {
 
     public static final String DOC =
             "the function check(run) of a Python file returns; the path is relative to the scenario file";
 
-    /**
-     * The metric of a run whose checker has read something that the record has no hash of, such as a file with a
-     * computed name, a directory or an environment variable. Such a run is never reused.
-     */
+    /// The metric of a run whose checker has read something that the record has no hash of, such as a file with a
+    /// computed name, a directory or an environment variable. Such a run is never reused.
     public static final String UNHASHED = "checker.unhashed";
 
-    /** A line that a program has printed or logged. */
+    /// A line that a program has printed or logged.
     public record Line(long atNanos, String node, String text) {}
 
-    /** A message of the run. */
+    /// A message of the run.
     public record Sent(long atNanos, OptionalLong arrivedAtNanos, Message message) {
 
         public Sent arrivedAt(long nanos) {
@@ -49,15 +45,13 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
         }
     }
 
-    /**
-     * A checker's verdict on a run.
-     *
-     * @param status passed, failed, or vacuous if it cannot judge the run
-     * @param reason empty if the run has passed
-     * @param atNanos when the run has failed, if the checker says so
-     * @param nodes where it has failed
-     * @param duties its named parts
-     */
+    /// A checker's verdict on a run.
+    ///
+    /// @param status passed, failed, or vacuous if it cannot judge the run
+    /// @param reason empty if the run has passed
+    /// @param atNanos when the run has failed, if the checker says so
+    /// @param nodes where it has failed
+    /// @param duties its named parts
     public record Result(
             Status status,
             String reason,
@@ -65,7 +59,7 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
             ImmutableList<String> nodes,
             ImmutableList<Duty> duties) {}
 
-    /** The check as the expectations of a scenario hold it. */
+    /// The check as the expectations of a scenario hold it.
     public CheckDefinition<C> definition() {
         return new CheckDefinition<>(
                 "checker " + file,
@@ -74,12 +68,12 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
                 ImmutableSet.of(CheckDefinition.Trait.TRUE_AT_FIRST, CheckDefinition.Trait.FALSE_DURING_UPDATES));
     }
 
-    /** Whether a scenario has a checker. */
+    /// Whether a scenario has a checker.
     public static boolean isIn(Scenario scenario) {
         return scenario.claims().stream().anyMatch(claim -> of(claim).isPresent());
     }
 
-    /** The checker of an expectation, if it has one. */
+    /// The checker of an expectation, if it has one.
     public static Optional<Checker<?>> of(ExpectationSpec claim) {
         if (!claim.isDueAtEnd()) {
             return Optional.empty();

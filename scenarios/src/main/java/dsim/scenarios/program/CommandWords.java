@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The words of a command line. Quotes join words. No shell sees it. */
+/// The words of a command line. Quotes join words. No shell sees it.
 final class CommandWords {
 
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_]\\w*=.*");
 
     private CommandWords() {}
 
-    /** Removes the words {@code NAME=VALUE} from the beginning, and returns them. */
+    /// Removes the words `NAME=VALUE` from the beginning, and returns them.
     static ImmutableMap<String, String> takeVariables(List<String> words) {
         ImmutableMap.Builder<String, String> environment = ImmutableMap.builder();
         while (!words.isEmpty() && VARIABLE.matcher(words.getFirst()).matches()) {
@@ -41,7 +41,7 @@ final class CommandWords {
         return words;
     }
 
-    /** The line from the first word on that is not {@code NAME=VALUE}. */
+    /// The line from the first word on that is not `NAME=VALUE`.
     static String withoutVariables(String line) {
         String rest = line.stripLeading();
         StringBuilder word = new StringBuilder();
@@ -52,7 +52,7 @@ final class CommandWords {
         return VARIABLE.matcher(word).matches() ? withoutVariables(rest.substring(at)) : rest;
     }
 
-    /** Appends a character or a quoted text, and returns the position behind it. */
+    /// Appends a character or a quoted text, and returns the position behind it.
     private static int append(String line, int at, StringBuilder word) {
         char first = line.charAt(at);
         if (first != '"' && first != '\'') {

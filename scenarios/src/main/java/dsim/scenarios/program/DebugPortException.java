@@ -2,7 +2,7 @@ package dsim.scenarios.program;
 
 import dsim.sim.socket.ProgramException;
 
-/** A node cannot wait for a debugger, because its port is in use or is not permitted. */
+/// A node cannot wait for a debugger, because its port is in use or is not permitted.
 public final class DebugPortException extends ProgramException {
 
     private static final long serialVersionUID = 1L;

@@ -13,32 +13,26 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The placeholders of a command line whose value the seed draws for each node, such as {@code {height:1..500}}. If a
- * placeholder has several ranges, as in {@code {height:170|1..500}}, the nodes take the ranges in turn.
- */
+/// The placeholders of a command line whose value the seed draws for each node, such as `{height:1..500}`. If a
+/// placeholder has several ranges, as in `{height:170|1..500}`, the nodes take the ranges in turn.
 public final class DrawnNumbers {
 
     private static final String RANGE = "[0-9]{1,18}(?:\\.\\.[0-9]{1,18})?";
 
-    /** Without the two dots of a range, the braces are text, such as {@code {size:5}}. */
+    /// Without the two dots of a range, the braces are text, such as `{size:5}`.
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{([a-z][\\w-]*):(?=[0-9|]*\\.)(" + RANGE + "(?:\\|" + RANGE + "){0,99})\\}");
 
-    /**
-     * Tables may write 1291 as 1291.0 or 1291,00. Three digits after a separator mean thousands in some countries, but
-     * not in others.
-     */
+    /// Tables may write 1291 as 1291.0 or 1291,00. Three digits after a separator mean thousands in some countries, but
+    /// not in others.
     private static final Pattern WHOLE_NUMBER = Pattern.compile("([0-9]+)(?:[.,](?:0{1,2}|0{4,}))?");
 
     private DrawnNumbers() {}
 
-    /**
-     * The command line with the numbers of one node.
-     *
-     * @param number the number in the node's name
-     * @throws IllegalArgumentException if the node's range is reversed
-     */
+    /// The command line with the numbers of one node.
+    ///
+    /// @param number the number in the node's name
+    /// @throws IllegalArgumentException if the node's range is reversed
     public static Template drawn(Template command, Seed seed, String node, int number) {
         return new Template(PLACEHOLDER.matcher(command.text()).replaceAll(found -> {
             List<String> ranges = Splitter.on('|').splitToList(found.group(2));
@@ -51,11 +45,9 @@ public final class DrawnNumbers {
         }));
     }
 
-    /**
-     * Replaces each placeholder that has a cell of the same name, in any letter case.
-     *
-     * @throws IllegalArgumentException if that cell is not clearly a whole number
-     */
+    /// Replaces each placeholder that has a cell of the same name, in any letter case.
+    ///
+    /// @throws IllegalArgumentException if that cell is not clearly a whole number
     public static String given(String command, Map<String, String> cells) {
         return PLACEHOLDER
                 .matcher(command)
@@ -66,7 +58,7 @@ public final class DrawnNumbers {
                         .orElse(found.group()));
     }
 
-    /** Whether a command line has a placeholder of this name, in any letter case. */
+    /// Whether a command line has a placeholder of this name, in any letter case.
     public static boolean has(String command, String name) {
         return PLACEHOLDER.matcher(command).results().anyMatch(found -> Ascii.equalsIgnoreCase(name, found.group(1)));
     }

@@ -13,16 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A part of an assignment that has points: a check, or a named part of a checker.
- *
- * @param id tells it from the other duties of the class
- * @param name its name in reports, which other duties may have too
- * @param status passed, failed, or vacuous if it is open
- * @param reason why it has not passed, or what a checker could not verify although it has passed
- * @param atNanos when it has failed, if that is known
- * @param nodes where it has failed
- */
+/// A part of an assignment that has points: a check, or a named part of a checker.
+///
+/// @param id tells it from the other duties of the class
+/// @param name its name in reports, which other duties may have too
+/// @param status passed, failed, or vacuous if it is open
+/// @param reason why it has not passed, or what a checker could not verify although it has passed
+/// @param atNanos when it has failed, if that is known
+/// @param nodes where it has failed
 public record Duty(
         Id id,
         String name,
@@ -32,26 +30,21 @@ public record Duty(
         Optional<Long> atNanos,
         ImmutableList<String> nodes) {
 
-    /**
-     * The identity of a duty. The wording of a check is no part of it, because a class list may change that for one
-     * student.
-     *
-     * @param check the position of its check in the scenario
-     * @param checker the file of the checker that has named the duty; empty if the whole check is the duty
-     * @param part the name that the checker has given it, or empty
-     */
+    /// The identity of a duty. The wording of a check is no part of it, because a class list may change that for one
+    /// student.
+    ///
+    /// @param check the position of its check in the scenario
+    /// @param checker the file of the checker that has named the duty; empty if the whole check is the duty
+    /// @param part the name that the checker has given it, or empty
     public record Id(int check, String checker, String part) {
 
-        /** A check that has the key {@code points}. */
+        /// A check that has the key `points`.
         public static Id ofCheck(int position) {
             return new Id(position, "", "");
         }
     }
 
-    /**
-     * Reads the object of {@link #json}. The script {@code call_checker.py} writes such objects too, without an
-     * identity.
-     */
+    /// Reads the object of [#json]. The script `call_checker.py` writes such objects too, without an identity.
     public static Duty parse(Map<?, ?> object) {
         JsonObject json = new JsonObject();
         object.forEach((name, value) -> json.put((String) name, value));
@@ -79,23 +72,23 @@ public record Duty(
         return json.buildOrThrow();
     }
 
-    /** This duty as a part of the checker at a position of the scenario. */
+    /// This duty as a part of the checker at a position of the scenario.
     public Duty in(int position, Checker<?> checker) {
         return new Duty(new Id(position, checker.file(), name), name, points, status, reason, atNanos, nodes);
     }
 
-    /** This duty with a result that has no time or place. */
+    /// This duty with a result that has no time or place.
     public Duty judged(Status otherStatus, String why) {
         return new Duty(id, name, points, otherStatus, why, Optional.empty(), ImmutableList.of());
     }
 
-    /** Points with the decimals that they need. */
+    /// Points with the decimals that they need.
     public static Value shown(BigDecimal points) {
         return Value.of(
                 points.doubleValue(), Math.max(0, points.stripTrailingZeros().scale()));
     }
 
-    /** A row for each duty. */
+    /// A row for each duty.
     public static Table table(List<Duty> duties) {
         return Table.of("duties", "Duties", duties)
                 .words("duty", "duty", Duty::name)

@@ -15,22 +15,20 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A regular expression whose search ends soon. Java's matcher defines the syntax and is tried first, with a budget.
- * Where it runs out of steps or stack, RE2/J takes over, which needs linear time but lacks back references and
- * lookaround.
- */
+/// A regular expression whose search ends soon. Java's matcher defines the syntax and is tried first, with a budget.
+/// Where it runs out of steps or stack, RE2/J takes over, which needs linear time but lacks back references and
+/// lookaround.
 final class Expression {
 
-    /** How often Java's matcher may read each character of a text, on average, if RE2/J can take over. */
+    /// How often Java's matcher may read each character of a text, on average, if RE2/J can take over.
     private static final int READS_PER_CHARACTER = 50;
 
-    /** How many characters it may read if RE2/J cannot. That suffices for quadratic time on the longest line. */
+    /// How many characters it may read if RE2/J cannot. That suffices for quadratic time on the longest line.
     private static final int READS_MAX = 20_000_000;
 
     private final Pattern pattern;
 
-    /** How many characters Java's matcher may still read in all the searches that RE2/J cannot take over. */
+    /// How many characters Java's matcher may still read in all the searches that RE2/J cannot take over.
     private final AtomicLong reserve;
 
     private final Supplier<Optional<com.google.re2j.Pattern>> linear = Suppliers.memoize(this::compileLinear);
@@ -54,17 +52,15 @@ final class Expression {
         return pattern.matcher("").groupCount();
     }
 
-    /**
-     * The groups of the first match by their numbers.
-     *
-     * @param isWhole whether the whole text has to match
-     * @throws ProgramException if neither matcher can tell
-     */
+    /// The groups of the first match by their numbers.
+    ///
+    /// @param isWhole whether the whole text has to match
+    /// @throws ProgramException if neither matcher can tell
     Optional<IntFunction<String>> match(String text, boolean isWhole) {
         return search(text, isWhole, 1).stream().findFirst();
     }
 
-    /** The groups of every match in a text. */
+    /// The groups of every match in a text.
     List<IntFunction<String>> matches(String text) {
         return search(text, false, Integer.MAX_VALUE);
     }
@@ -102,7 +98,7 @@ final class Expression {
         return collect(isWhole ? found::matches : found::find, found::group, found.groupCount(), most);
     }
 
-    /** Copies the groups of each match, since a matcher forgets them when it goes on. */
+    /// Copies the groups of each match, since a matcher forgets them when it goes on.
     private static List<IntFunction<String>> collect(
             BooleanSupplier next, IntFunction<String> group, int groups, int most) {
         List<IntFunction<String>> matches = new ArrayList<>();
@@ -114,10 +110,8 @@ final class Expression {
         return matches;
     }
 
-    /**
-     * Compiles the expression with RE2/J. The result is also empty for syntax that RE2/J reads differently: nested
-     * classes, their intersection, and {@code \v}.
-     */
+    /// Compiles the expression with RE2/J. The result is also empty for syntax that RE2/J reads differently: nested
+    /// classes, their intersection, and `\v`.
     private Optional<com.google.re2j.Pattern> compileLinear() {
         if (Pattern.compile("&&|\\\\v|(?<!\\\\)\\[(?:\\\\.|[^\\\\\\]])*?\\[")
                 .matcher(pattern.pattern())
@@ -140,7 +134,7 @@ final class Expression {
         }
     }
 
-    /** A text that can be read only so often. */
+    /// A text that can be read only so often.
     private static final class Metered implements CharSequence {
 
         private final String text;

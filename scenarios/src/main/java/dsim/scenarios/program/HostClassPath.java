@@ -8,22 +8,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.ZipFile;
 
-/** The class path of the JVM that runs dsim. In a test, it has the project's classes and its libraries. */
+/// The class path of the JVM that runs dsim. In a test, it has the project's classes and its libraries.
 public final class HostClassPath {
 
     private static final String OF_DSIM = "dsim/node/start/Node.class";
 
     private HostClassPath() {}
 
-    /** The class path, as the option {@code -cp} takes it. Surefire may hide it behind a jar of its own. */
+    /// The class path, as the option `-cp` takes it. Surefire may hide it behind a jar of its own.
     public static String text() {
         return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path", ""));
     }
 
-    /**
-     * The class path of a command. If it names only a class, which its folder lacks and this JVM has, that is the one
-     * of this JVM without dsim.
-     */
+    /// The class path of a command. If it names only a class, which its folder lacks and this JVM has, that is the one
+    /// of this JVM without dsim.
     public static ImmutableList<String> orThatOf(JavaCommand command, Path folder) {
         String name = command.main().replace('.', '/');
         if (command.kind() != JavaCommand.Kind.CLASS

@@ -6,23 +6,21 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import java.util.List;
 
-/**
- * Names the settings of programs that dsim has not simulated, because they may be the reason why a run has not passed.
- */
+/// Names the settings of programs that dsim has not simulated, because they may be the reason why a run has not passed.
 public final class IgnoredSettings {
 
     private static final String KEY = "notSimulated";
 
     private IgnoredSettings() {}
 
-    /** The sections that list the settings in a result or report; none if nothing was ignored. */
+    /// The sections that list the settings in a result or report; none if nothing was ignored.
     public static ImmutableList<Section> sections(ImmutableList<String> settings) {
         return settings.isEmpty()
                 ? ImmutableList.of()
                 : ImmutableList.of(new Paragraphs(KEY, "Not simulated", settings));
     }
 
-    /** The settings that the sections of a run's result list. A run that has passed lists none. */
+    /// The settings that the sections of a run's result list. A run that has passed lists none.
     public static ImmutableList<String> in(List<Section> ofResult) {
         for (Section section : ofResult) {
             if (section instanceof Paragraphs settings && settings.key().equals(KEY)) {
@@ -32,14 +30,14 @@ public final class IgnoredSettings {
         return ImmutableList.of();
     }
 
-    /** The sentence that stands beside the verdict; an empty answer if there are no settings. */
+    /// The sentence that stands beside the verdict; an empty answer if there are no settings.
     public static Answer answer(List<String> settings) {
         return settings.isEmpty()
                 ? Answer.of()
                 : Answer.of(clause(settings) + ", so the program may behave differently on a real machine.");
     }
 
-    /** Names at least one setting, in a form that is short enough for a table. */
+    /// Names at least one setting, in a form that is short enough for a table.
     public static String clause(List<String> settings) {
         return "dsim does not simulate " + String.join(" or ", settings);
     }

@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * The command line after {@code java}, with variables before it: options, then a source file, a class or {@code -jar
- * FILE}, then arguments. {@code rmiregistry} may take the place of the class.
- *
- * @param options the options that the JVM of the node gets
- * @param main the file or the class
- */
+/// The command line after `java`, with variables before it: options, then a source file, a class or `-jar FILE`, then
+/// arguments. `rmiregistry` may take the place of the class.
+///
+/// @param options the options that the JVM of the node gets
+/// @param main the file or the class
 public record JavaCommand(
         ImmutableMap<String, String> environment,
         ImmutableList<String> options,
@@ -35,10 +33,10 @@ public record JavaCommand(
                     + "-XX:ActiveProcessorCount=[1-9][0-9]{0,3}|"
                     + PREVIEW);
 
-    /** Options that are ignored, because they change only the speed. */
+    /// Options that are ignored, because they change only the speed.
     private static final Pattern IGNORED = Pattern.compile("-server|-client|-Xm[sn][0-9]+[kKmMgG]?|-XX:\\+Use\\w+GC");
 
-    /** The kind of file or class that the command starts. */
+    /// The kind of file or class that the command starts.
     public enum Kind {
         SOURCE,
         CLASS,
@@ -46,11 +44,9 @@ public record JavaCommand(
         REGISTRY
     }
 
-    /**
-     * Reads a command line.
-     *
-     * @throws IllegalArgumentException if the line is not a supported command for Java
-     */
+    /// Reads a command line.
+    ///
+    /// @throws IllegalArgumentException if the line is not a supported command for Java
     public static JavaCommand parse(String line) {
         List<String> words = CommandWords.split(line);
         ImmutableMap<String, String> environment = CommandWords.takeVariables(words);
@@ -143,9 +139,7 @@ public record JavaCommand(
         return option.equals(PREVIEW) || option.startsWith("--add-exports");
     }
 
-    /**
-     * This command with only the parts that decide which code runs. Its options are those that the compiler needs too.
-     */
+    /// This command with only the parts that decide which code runs. Its options are those that the compiler needs too.
     public JavaCommand program() {
         return new JavaCommand(
                 ImmutableMap.of(),

@@ -2,7 +2,7 @@ package dsim.scenarios.program;
 
 import java.util.Optional;
 
-/** A language in which programs are written. The part that starts processes is its {@code Launcher}. */
+/// A language in which programs are written. The part that starts processes is its `Launcher`.
 public enum Language {
     PYTHON("python", "Python") {
         @Override
@@ -28,21 +28,19 @@ public enum Language {
         this.title = title;
     }
 
-    /** The key of a group that has the command line. */
+    /// The key of a group that has the command line.
     public String key() {
         return key;
     }
 
-    /** The name in a sentence. */
+    /// The name in a sentence.
     public String title() {
         return title;
     }
 
-    /**
-     * Parses a command line.
-     *
-     * @return the file that it starts; empty if only the launcher can find it, as for a module or a class
-     * @throws IllegalArgumentException if it is no command line of this language
-     */
+    /// Parses a command line.
+    ///
+    /// @return the file that it starts; empty if only the launcher can find it, as for a module or a class
+    /// @throws IllegalArgumentException if it is no command line of this language
     public abstract Optional<String> fileIn(String commandLine);
 }

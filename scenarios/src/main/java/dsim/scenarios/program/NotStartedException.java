@@ -2,7 +2,7 @@ package dsim.scenarios.program;
 
 import dsim.sim.socket.ProgramException;
 
-/** A program cannot start: it does not compile, or has nothing to run. */
+/// A program cannot start: it does not compile, or has nothing to run.
 public final class NotStartedException extends ProgramException {
 
     private static final long serialVersionUID = 1L;
@@ -10,7 +10,7 @@ public final class NotStartedException extends ProgramException {
     private final String group;
     private final boolean isDefect;
 
-    /** Creates the exception for a cause that may be in the command line. */
+    /// Creates the exception for a cause that may be in the command line.
     public NotStartedException(String message) {
         this(message, false, "");
     }
@@ -21,12 +21,12 @@ public final class NotStartedException extends ProgramException {
         this.group = group;
     }
 
-    /** Creates the exception for a cause that is in the program. */
+    /// Creates the exception for a cause that is in the program.
     public static NotStartedException ofDefect(String message) {
         return new NotStartedException(message, true, "");
     }
 
-    /** This, with the group whose program it is about. */
+    /// This, with the group whose program it is about.
     public NotStartedException in(String name) {
         return new NotStartedException(String.valueOf(getMessage()), isDefect, name);
     }

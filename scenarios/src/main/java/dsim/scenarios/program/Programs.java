@@ -8,7 +8,6 @@ import dsim.fault.FaultReport;
 import dsim.scenarios.model.Scenario;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Program;
-import dsim.sim.socket.ProgramException;
 import dsim.trace.Payload;
 import dsim.trace.TraceSink;
 import java.util.List;
@@ -16,35 +15,33 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 
-/** The programs of one run. This is the only way from a run to a process. */
+/// The programs of one run. This is the only way from a run to a process.
 public interface Programs extends AutoCloseable {
 
-    /** The check that every scenario with programs has. */
+    /// The check that every scenario with programs has.
     String NO_EXCEPTION = "no-exception";
 
-    /** The metric that counts the rules which have matched nothing, and whose kind of fact no other rule has given. */
+    /// The metric that counts the rules which have matched nothing, and whose kind of fact no other rule has given.
     String UNMATCHED_RULES = "rules.unmatched";
 
-    /** The support for a language, which {@link ServiceLoader} finds. */
+    /// The support for a language, which [ServiceLoader] finds.
     interface Provider {
 
-        /** Implements {@link Programs#open}. */
+        /// Implements [Programs#open].
         Programs open(Scenario scenario);
     }
 
-    /**
-     * The warnings and counts that the programs add to the result of their run.
-     *
-     * @param lockWaits a sentence on the threads that waited for a lock at the end, which may explain a failure
-     * @param ignored the settings of the programs that dsim has not simulated, which may also explain a failure
-     * @param earlyDatagrams warnings of datagrams that were sent before their port was bound, for a run that does not
-     *     pass
-     * @param counts further metrics by name
-     * @param fixed what no group has varied
-     * @param relevant the variations that could have changed this run
-     * @param idleRules the warnings, among all, that are about rules of {@code watch} without a match
-     * @param edition the earliest one of the groups
-     */
+    /// The warnings and counts that the programs add to the result of their run.
+    ///
+    /// @param lockWaits a sentence on the threads that waited for a lock at the end, which may explain a failure
+    /// @param ignored the settings of the programs that dsim has not simulated, which may also explain a failure
+    /// @param earlyDatagrams warnings of datagrams that were sent before their port was bound, for a run that does not
+    ///     pass
+    /// @param counts further metrics by name
+    /// @param fixed what no group has varied
+    /// @param relevant the variations that could have changed this run
+    /// @param idleRules the warnings, among all, that are about rules of `watch` without a match
+    /// @param edition the earliest one of the groups
     record Findings(
             ImmutableList<String> warnings,
             ImmutableList<String> idleRules,
@@ -57,7 +54,7 @@ public interface Programs extends AutoCloseable {
             ImmutableSet<Variation> relevant,
             ProgramSettings.Edition edition) {
 
-        /** These findings for a run that was cut short, so that a rule without a match may still be right. */
+        /// These findings for a run that was cut short, so that a rule without a match may still be right.
         public Findings withoutIdleRules() {
             return new Findings(
                     warnings.stream()
@@ -75,11 +72,9 @@ public interface Programs extends AutoCloseable {
         }
     }
 
-    /**
-     * Prepares the programs of a scenario.
-     *
-     * @throws ProgramException if their interpreter cannot be started
-     */
+    /// Prepares the programs of a scenario.
+    ///
+    /// @throws dsim.sim.socket.ProgramException if their interpreter cannot be started
     static Programs open(Scenario scenario) {
         return ServiceLoader.load(Provider.class, Programs.class.getClassLoader())
                 .findFirst()
@@ -87,41 +82,35 @@ public interface Programs extends AutoCloseable {
                 .open(scenario);
     }
 
-    /** For each node with a program, the function that starts the program. */
+    /// For each node with a program, the function that starts the program.
     ImmutableMap<Address, Function<Machine, Program>> starters(
             List<StepListener> listeners, Optional<Debugger> debugger);
 
-    /** The sink through which rules and checkers see the messages. */
+    /// The sink through which rules and checkers see the messages.
     TraceSink traffic();
 
-    /**
-     * The text of a message, including the end that {@link Payload#text} leaves out, as far as its bytes can be read.
-     */
+    /// The text of a message, including the end that [Payload#text] leaves out, as far as its bytes can be read.
     String wholeText(Payload message);
 
-    /**
-     * The writes of a program that end in a message: none in the first part of a split write, and the whole write in
-     * its rest.
-     */
+    /// The writes of a program that end in a message: none in the first part of a split write, and the whole write in
+    /// its rest.
     List<Payload> writesEndingIn(Payload message);
 
-    /** The working directory of a node, relative to the folder of its group. */
+    /// The working directory of a node, relative to the folder of its group.
     String cwd(String node);
 
-    /**
-     * Calls a checker after the run.
-     *
-     * @throws ProgramException if the checker itself fails
-     */
+    /// Calls a checker after the run.
+    ///
+    /// @throws dsim.sim.socket.ProgramException if the checker itself fails
     Checker.Result check(Checker<?> checker, List<Checker.Line> lines, FaultReport faults);
 
-    /** Whether the verdict of a {@linkplain #check checker} may depend on more than the hashed files and the run. */
+    /// Whether the verdict of a [checker][#check] may depend on more than the hashed files and the run.
     boolean hasCheckerReadUnhashed();
 
-    /** Called after the run. */
+    /// Called after the run.
     Findings findings();
 
-    /** Removes the files of the nodes. */
+    /// Removes the files of the nodes.
     @Override
     void close();
 }

@@ -4,21 +4,17 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import java.util.List;
 
-/**
- * The command line of a program: {@code [NAME=VALUE ...] [-u] [-B] FILE [ARGUMENT ...]}, or {@code -m MODULE} in the
- * place of the file.
- *
- * @param file the source file, also if the command names a module
- * @param module empty for a file
- */
+/// The command line of a program: `[NAME=VALUE ...] [-u] [-B] FILE [ARGUMENT ...]`, or `-m MODULE` in the place of the
+/// file.
+///
+/// @param file the source file, also if the command names a module
+/// @param module empty for a file
 public record PythonCommand(
         ImmutableMap<String, String> environment, String file, String module, ImmutableList<String> arguments) {
 
-    /**
-     * Reads a command line.
-     *
-     * @throws IllegalArgumentException if the line is not a supported command for Python
-     */
+    /// Reads a command line.
+    ///
+    /// @throws IllegalArgumentException if the line is not a supported command for Python
     public static PythonCommand parse(String line) {
         List<String> words = CommandWords.split(line);
         ImmutableMap<String, String> environment = CommandWords.takeVariables(words);

@@ -3,26 +3,22 @@ package dsim.scenarios.program;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
-/**
- * A text with placeholders: {@code {n}}, arithmetic such as {@code {6000+n}}, {@code {name}} and {@code {port:gcd}}.
- * Other braces, such as in JSON, are text.
- *
- * <p>In arithmetic, {@code nn} is the number of nodes in the group. A word such as {@code {count}} cannot serve,
- * because programs receive it as text.
- */
+/// A text with placeholders: `{n}`, arithmetic such as `{6000+n}`, `{name}` and `{port:gcd}`. Other braces, such as in
+/// JSON, are text.
+///
+/// In arithmetic, `nn` is the number of nodes in the group. A word such as `{count}` cannot serve, because programs
+/// receive it as text.
 public record Template(String text) {
 
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{(?:(name)|port:([\\w-]+)|([-+*/%() 0-9]*n[-+*/%() 0-9n]*))\\}");
 
-    /**
-     * The text for a node.
-     *
-     * @param number the number in the node's name
-     * @param groupSize the {@code count} of the node's group
-     * @param ports the first port of a node
-     * @throws IllegalArgumentException if the arithmetic is invalid
-     */
+    /// The text for a node.
+    ///
+    /// @param number the number in the node's name
+    /// @param groupSize the `count` of the node's group
+    /// @param ports the first port of a node
+    /// @throws IllegalArgumentException if the arithmetic is invalid
     public String expand(String node, int number, int groupSize, ToIntFunction<String> ports) {
         return PLACEHOLDER.matcher(text).replaceAll(found -> {
             if (found.group(1) != null) {
@@ -35,13 +31,13 @@ public record Template(String text) {
         });
     }
 
-    /** This command line without the environment variables at its beginning. */
+    /// This command line without the environment variables at its beginning.
     public String withoutVariables() {
         return CommandWords.withoutVariables(
                 PLACEHOLDER.matcher(text).replaceAll(found -> found.group().replace(" ", "")));
     }
 
-    /** The text for a node, where no ports are known. */
+    /// The text for a node, where no ports are known.
     public String expand(String node, int number, int groupSize) {
         return expand(node, number, groupSize, other -> {
             throw new IllegalArgumentException("{port:" + other + "} is not possible here");

@@ -4,13 +4,13 @@ import com.google.common.collect.ImmutableMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The value of {@code message-type}: the patterns by which a user names the messages of a group. */
+/// The value of `message-type`: the patterns by which a user names the messages of a group.
 public sealed interface TypePatterns {
 
-    /** The type of a message with this text; empty if no pattern matches. */
+    /// The type of a message with this text; empty if no pattern matches.
     Optional<String> typeOf(String text);
 
-    /** One pattern, whose first group is the type. */
+    /// One pattern, whose first group is the type.
     record ByGroup(LinePattern pattern) implements TypePatterns {
 
         @Override
@@ -19,7 +19,7 @@ public sealed interface TypePatterns {
         }
     }
 
-    /** A pattern for each type. The first pattern that matches decides. */
+    /// A pattern for each type. The first pattern that matches decides.
     record ByName(ImmutableMap<String, LinePattern> patterns) implements TypePatterns {
 
         @Override

@@ -1,6 +1,6 @@
 package dsim.scenarios.registry;
 
-/** Thrown if the algorithms of a jar cannot be used. Its message names the jar and the reason. */
+/// Thrown if the algorithms of a jar cannot be used. Its message names the jar and the reason.
 public final class AlgorithmLoadingException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -12,13 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the shipped labs. */
+/// Finds the shipped labs.
 public final class Labs {
 
-    /**
-     * The labs in the order of the manual's page "The labs". They are constants, because a browser has no service
-     * loader.
-     */
+    /// The labs in the order of the manual's page "The labs". They are constants, because a browser has no service
+    /// loader.
     public static final ImmutableList<Lab> ALL = ImmutableList.<Lab>builder()
             .add(dsim.algorithms.uppercase.lab.UppercaseLab.LAB)
             .add(dsim.algorithms.gcd.GcdLab.LAB)
@@ -43,7 +41,7 @@ public final class Labs {
         return ALL.stream().filter(lab -> lab.scenario().equals(scenario)).findFirst();
     }
 
-    /** The lab that a further scenario goes with. */
+    /// The lab that a further scenario goes with.
     public static Optional<Lab> withExercise(String scenario) {
         return ALL.stream().filter(lab -> lab.exercises().contains(scenario)).findFirst();
     }
@@ -52,7 +50,7 @@ public final class Labs {
         return named(word).or(() -> withScenario(word));
     }
 
-    /** New terms for one run of a scenario. A lab recognizes its runs by their algorithms, and so also its copies. */
+    /// New terms for one run of a scenario. A lab recognizes its runs by their algorithms, and so also its copies.
     public static Terms termsOf(Scenario scenario) {
         List<NodeGroup<?>> groups = new ArrayList<>();
         scenario.algorithms()
@@ -64,7 +62,7 @@ public final class Labs {
                 .orElse(Terms.USUAL);
     }
 
-    /** Whether a parameter only records for the {@link Terms} what the user has given. It does not change a run. */
+    /// Whether a parameter only records for the [Terms] what the user has given. It does not change a run.
     public static boolean recordsAnInput(String parameter) {
         return parameter.equals(Input.Places.Clocks.RECORDED_IN)
                 || ALL.stream()
@@ -73,12 +71,12 @@ public final class Labs {
                                 && of.recordedIn().equals(parameter));
     }
 
-    /** The inputs of all labs that have this option. */
+    /// The inputs of all labs that have this option.
     public static Stream<Input> inputs(String option) {
         return ALL.stream().flatMap(lab -> lab.input(option).stream());
     }
 
-    /** The scenarios of the labs that a word may mean, followed by the exercises that the word may mean. */
+    /// The scenarios of the labs that a word may mean, followed by the exercises that the word may mean.
     public static ImmutableList<String> scenariosAbout(String word) {
         List<Lab> labs = ALL.stream()
                 .filter(lab -> isCalled(lab, word) || hasTopic(lab, word))
@@ -95,10 +93,7 @@ public final class Labs {
         return Ascii.equalsIgnoreCase(lab.topic(), word) || Ascii.equalsIgnoreCase(lab.topic(), word + "s");
     }
 
-    /**
-     * Whether a guessed name, such as {@code chord} or {@code bully-lab}, consists of words of a lab's title or
-     * scenario.
-     */
+    /// Whether a guessed name, such as `chord` or `bully-lab`, consists of words of a lab's title or scenario.
     private static boolean isCalled(Lab lab, String guess) {
         String words = Ascii.toLowerCase("-" + lab.title().replace(' ', '-') + "-" + lab.scenario() + "-");
         return words.contains("-" + Ascii.toLowerCase(guess).replaceFirst("-lab$", "") + "-");

@@ -31,18 +31,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Finds the descriptions of algorithms on a class path. A provider is created when one of its algorithms is needed. */
+/// Finds the descriptions of algorithms on a class path. A provider is created when one of its algorithms is needed.
 record Providers(ImmutableList<ServiceLoader.Provider<AlgorithmProvider>> found) {
 
     private static final String SERVICE = "META-INF/services/" + AlgorithmProvider.class.getName();
 
     static final Providers NONE = new Providers(ImmutableList.of());
 
-    /**
-     * The providers that a class loader finds.
-     *
-     * @throws AlgorithmLoadingException if one of them cannot be loaded
-     */
+    /// The providers that a class loader finds.
+    ///
+    /// @throws AlgorithmLoadingException if one of them cannot be loaded
     static Providers of(ClassLoader loader) {
         try {
             Providers providers = new Providers(ServiceLoader.load(AlgorithmProvider.class, loader).stream()
@@ -62,7 +60,7 @@ record Providers(ImmutableList<ServiceLoader.Provider<AlgorithmProvider>> found)
         }
     }
 
-    /** The service file that names the class of an error. */
+    /// The service file that names the class of an error.
     private static Optional<String> serviceFile(ClassLoader loader, String error) {
         try {
             for (URL file : Collections.list(loader.getResources(SERVICE))) {
@@ -82,7 +80,7 @@ record Providers(ImmutableList<ServiceLoader.Provider<AlgorithmProvider>> found)
         }
     }
 
-    /** Checks that a class exists only once. Of two versions of a jar, the second would be ignored. */
+    /// Checks that a class exists only once. Of two versions of a jar, the second would be ignored.
     private static void requireOne(Class<?> type, ClassLoader loader) {
         try {
             ImmutableList<URL> files =
@@ -102,11 +100,9 @@ record Providers(ImmutableList<ServiceLoader.Provider<AlgorithmProvider>> found)
         return found.stream().<Class<?>>map(ServiceLoader.Provider::type).collect(ImmutableList.toImmutableList());
     }
 
-    /**
-     * The providers that implement an interface.
-     *
-     * @throws AlgorithmLoadingException if one of them cannot be created
-     */
+    /// The providers that implement an interface.
+    ///
+    /// @throws AlgorithmLoadingException if one of them cannot be created
     <T> ImmutableList<T> implementing(Class<T> type) {
         return found.stream()
                 .filter(provider -> type.isAssignableFrom(provider.type()))
@@ -122,11 +118,9 @@ record Providers(ImmutableList<ServiceLoader.Provider<AlgorithmProvider>> found)
         }
     }
 
-    /**
-     * The algorithms by name.
-     *
-     * @throws AlgorithmLoadingException if two have the same name
-     */
+    /// The algorithms by name.
+    ///
+    /// @throws AlgorithmLoadingException if two have the same name
     ImmutableMap<String, Supplier<AlgorithmDefinition<?, ?, ?>>> algorithms() {
         Map<String, Class<?>> owners = new LinkedHashMap<>();
         ImmutableMap.Builder<String, Supplier<AlgorithmDefinition<?, ?, ?>>> byName = ImmutableMap.builder();
@@ -152,7 +146,7 @@ record Providers(ImmutableList<ServiceLoader.Provider<AlgorithmProvider>> found)
         }
     }
 
-    /** The algorithm with a name, after validation of its description. */
+    /// The algorithm with a name, after validation of its description.
     private static AlgorithmDefinition<?, ?, ?> checked(
             String name, ImmutableList<Algorithm<?, ?, ?>> described, Class<?> provider) {
         AlgorithmDefinition<?, ?, ?> algorithm = Scope.find(described, Algorithm::name, name)

@@ -18,14 +18,14 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** The scenario files ({@code *.yaml}) in the packages of the algorithms, in class directories and jars. */
+/// The scenario files (`*.yaml`) in the packages of the algorithms, in class directories and jars.
 public final class ShippedScenarios implements ResourceLoader {
 
     private static final String SUFFIX = ".yaml";
 
     private final ImmutableList<Class<?>> providers;
 
-    /** The paths of the scenario files in each jar that has been scanned. Many providers share one jar. */
+    /// The paths of the scenario files in each jar that has been scanned. Many providers share one jar.
     private final Map<Path, List<String>> pathsInJars = new HashMap<>();
 
     ShippedScenarios(ImmutableList<Class<?>> providers) {
@@ -46,7 +46,7 @@ public final class ShippedScenarios implements ResourceLoader {
                 .findFirst();
     }
 
-    /** Whether a scenario exists. */
+    /// Whether a scenario exists.
     public boolean has(String name) {
         if (name.indexOf('/') >= 0) {
             return false;
@@ -58,12 +58,12 @@ public final class ShippedScenarios implements ResourceLoader {
         }
     }
 
-    /** The names of the scenarios that come with the algorithms of users, and not with dsim. */
+    /// The names of the scenarios that come with the algorithms of users, and not with dsim.
     public ImmutableList<String> namesOfUsers() {
         return names(providers.stream().filter(provider -> !provider.getName().startsWith("dsim.algorithms.")));
     }
 
-    /** The names of all scenarios, by directory in alphabetical order. */
+    /// The names of all scenarios, by directory in alphabetical order.
     public ImmutableList<String> names() {
         return names(providers.stream());
     }

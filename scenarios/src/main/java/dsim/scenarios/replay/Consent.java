@@ -6,12 +6,12 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.CodeUse;
 
-/** Whether the user lets a record start programs or run Java files. Records may come from strangers. */
+/// Whether the user lets a record start programs or run Java files. Records may come from strangers.
 public record Consent(CodeUse codeUse) {
 
     public static final String OPTION = "--run-programs";
 
-    /** For a command that only reads a scenario, and starts no program. */
+    /// For a command that only reads a scenario, and starts no program.
     public static final Consent NEEDLESS = new Consent(CodeUse.READ);
 
     public Consent(boolean isGiven) {
@@ -32,16 +32,14 @@ public record Consent(CodeUse codeUse) {
         return scenario.hasPrograms() || NodeGroups.areIn(scenario);
     }
 
-    /** The option, if it was given, for a command that repeats this command. */
+    /// The option, if it was given, for a command that repeats this command.
     public ImmutableList<String> arguments() {
         return isGiven() ? ImmutableList.of(OPTION) : ImmutableList.of();
     }
 
-    /**
-     * Checks that the programs of a file may run.
-     *
-     * @throws UsageException if not
-     */
+    /// Checks that the programs of a file may run.
+    ///
+    /// @throws UsageException if not
     public void require(Object file) {
         if (!isGiven()) {
             throw new UsageException("'" + file
@@ -50,7 +48,7 @@ public record Consent(CodeUse codeUse) {
         }
     }
 
-    /** The arguments that replay a record of a scenario. */
+    /// The arguments that replay a record of a scenario.
     public static ImmutableList<String> replay(String record, Scenario scenario) {
         return isNeededFor(scenario) ? ImmutableList.of("replay", record, OPTION) : ImmutableList.of("replay", record);
     }

@@ -18,14 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * A stored run that this build does not repeat.
- *
- * @param digest the stored digest; empty for a truncated recording
- * @param stored the stored results; a recording has none
- * @param again the run of this build
- * @param isOfThisBuild whether the very same code has stored it
- */
+/// A stored run that this build does not repeat.
+///
+/// @param digest the stored digest; empty for a truncated recording
+/// @param stored the stored results; a recording has none
+/// @param again the run of this build
+/// @param isOfThisBuild whether the very same code has stored it
 public record Divergence(
         Origin origin, String digest, Optional<Results> stored, RunResult again, boolean isOfThisBuild) {
 
@@ -35,7 +33,7 @@ public record Divergence(
     private static final String CAUSES_IN_PROGRAMS = "Possible causes are a file or package that has changed and has no"
             + " hash, a path or another fact of the real machine that a program uses, native code that draws random numbers, or a defect of dsim.";
 
-    /** The recorded run, if the replay differs from it. */
+    /// The recorded run, if the replay differs from it.
     public static Optional<Divergence> of(ReplayedRecording replay) {
         return replay.isIdentical()
                 ? Optional.empty()
@@ -53,7 +51,7 @@ public record Divergence(
                 && origin.causes(again.scenario()).isEmpty();
     }
 
-    /** Why the runs differ, and what to do about it. */
+    /// Why the runs differ, and what to do about it.
     Answer answer() {
         if (!isUnexplained()) {
             return Answer.of(
@@ -65,7 +63,7 @@ public record Divergence(
                 again.scenario().hasPrograms() ? CAUSES_IN_PROGRAMS : CAUSES_IN_ACTORS);
     }
 
-    /** Why the runs differ, as far as that is known. */
+    /// Why the runs differ, as far as that is known.
     public String why() {
         if (isUnexplained()) {
             return "the cause is unknown";
@@ -76,13 +74,13 @@ public record Divergence(
         return causes.isEmpty() ? "no declared correction accounts for the difference" : String.join("; ", causes);
     }
 
-    /** A warning for commands that show the events of {@link #again} in place of the stored ones. */
+    /// A warning for commands that show the events of [#again] in place of the stored ones.
     public String warning(String name) {
         return "'" + name + "' cannot be repeated bit for bit (" + why() + "): its events are those of a new run"
                 + (isUnexplained() ? "" : "; the stored run is reproduced by " + origin);
     }
 
-    /** The reason, and verdict, checks, faults and metrics side by side. */
+    /// The reason, and verdict, checks, faults and metrics side by side.
     ImmutableList<Section> sections() {
         return ImmutableList.<Section>builder()
                 .add(Facts.topLevel(
@@ -110,7 +108,7 @@ public record Divergence(
 
         private static final Results NONE = new Results(ImmutableMap.of());
 
-        /** Values that releases have added since the record was written are left out. */
+        /// Values that releases have added since the record was written are left out.
         boolean isCompared(Results.Key key, String field) {
             return key.field().equals(field)
                     && stored.map(results -> results.values().containsKey(key)).orElse(true);

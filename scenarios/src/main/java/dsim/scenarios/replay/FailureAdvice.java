@@ -20,14 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Helps the user to look into the first failure of a run. */
+/// Helps the user to look into the first failure of a run.
 public final class FailureAdvice {
 
     private static final long MILLISECOND = 1_000_000;
 
     private FailureAdvice() {}
 
-    /** The commands that stop at the failure, and that follow its node; empty if no check has failed. */
+    /// The commands that stop at the failure, and that follow its node; empty if no check has failed.
     public static List<Command> commands(Workspace workspace, Path saved, RunResult result) {
         List<List<String>> options = new ArrayList<>();
         FailureStory.firstFailure(result).ifPresent(failure -> {
@@ -47,7 +47,7 @@ public final class FailureAdvice {
                         .with(Iterables.concat(Consent.replay(saved.toString(), result.scenario()), words)));
     }
 
-    /** The command that shrinks the failure of a saved run. */
+    /// The command that shrinks the failure of a saved run.
     public static Command hunt(Workspace workspace, String saved, RunResult result) {
         Seed seed = result.scenario().seed();
         List<String> words = Lists.newArrayList("hunt", saved, "--seeds", seed + ".." + seed);
@@ -65,7 +65,7 @@ public final class FailureAdvice {
                 + RunText.explanation(failure).replaceFirst("\\.?$", ".");
     }
 
-    /** Reduces a report to its verdict and its failure, so that a node's story above it stays on the screen. */
+    /// Reduces a report to its verdict and its failure, so that a node's story above it stays on the screen.
     public static Document verdictOf(Document report, RunResult result) {
         Answer answer = Answer.of(
                 FailureStory.firstFailure(result).map(FailureAdvice::sentence).orElse(""));

@@ -25,18 +25,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Shows the runs in the journal of a sweep. They cannot be repeated from it: it holds only a hash of their scenario.
- */
+/// Shows the runs in the journal of a sweep. They cannot be repeated from it: it holds only a hash of their scenario.
 public final class JournalReport {
 
     private JournalReport() {}
 
-    /**
-     * The report on a journal. Its data has a row for each metric of each run.
-     *
-     * @throws BrokenRecordException if the journal is invalid, or of a later release than the reader
-     */
+    /// The report on a journal. Its data has a row for each metric of each run.
+    ///
+    /// @throws BrokenRecordException if the journal is invalid, or of a later release than the reader
     public static Document of(Path file, Build reader) throws IOException, BrokenRecordException {
         Origin origin;
         try (InputStream content = Files.newInputStream(file)) {

@@ -23,19 +23,17 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Replays a recording together with the observer of its live command, so that the replay gets the same report as the
- * live run.
- */
+/// Replays a recording together with the observer of its live command, so that the replay gets the same report as the
+/// live run.
 public final class LiveRunReplay {
 
     private final RecordingFile file;
     private final ObserverClock clock;
 
-    /** The observer of the command; empty for {@code live run}. */
+    /// The observer of the command; empty for `live run`.
     private final Optional<LiveObserver> observer;
 
-    /** Prepares the replay. The real clock is read only where a recording lacks the observer's readings. */
+    /// Prepares the replay. The real clock is read only where a recording lacks the observer's readings.
     public LiveRunReplay(RecordingFile file, LongSupplier realNanos) {
         this.file = file;
         this.clock = new ObserverClock(realNanos);
@@ -43,7 +41,7 @@ public final class LiveRunReplay {
                 .map(mode -> mode.observer(clock).orElse(_ -> {}));
     }
 
-    /** The sentences that the live command has printed about its events. */
+    /// The sentences that the live command has printed about its events.
     public LiveSentences sentences() {
         return new LiveSentences(file.header().plan(), observer.orElse(_ -> {}));
     }
@@ -55,7 +53,7 @@ public final class LiveRunReplay {
                 Stream.concat(observer.stream(), listeners.stream()).toArray(TraceSink[]::new));
     }
 
-    /** The report of an identical replay. */
+    /// The report of an identical replay.
     public Document report(
             ReplayedRecording replay, long wallMillis, Optional<SpaceTime> player, ProgressListener progress) {
         Document report = LiveRunReport.of(replay, observer).document(wallMillis, player, progress);

@@ -32,16 +32,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Replays one saved run up to an instant, and reports its state there. */
+/// Replays one saved run up to an instant, and reports its state there.
 public final class MomentReplay {
 
-    /** The time that the user has asked for. */
+    /// The time that the user has asked for.
     private final long nanos;
 
     private final long lastNanos;
     private final Moment moment;
 
-    /** A replay that is identical as far as its sentence says. */
+    /// A replay that is identical as far as its sentence says.
     public record Verified(RunResult run, String sentence) {}
 
     public MomentReplay(Scenario scenario, boolean isLive, long nanos) {
@@ -50,12 +50,10 @@ public final class MomentReplay {
         this.moment = new Moment(scenario, isLive, lastNanos);
     }
 
-    /**
-     * Replays a record. Returns nothing if the replay differs, because the state would be wrong.
-     *
-     * @param isWhole whether to go on after the instant, for a page whose reader can play on
-     * @param again the simulation of the record's scenario, which has not started
-     */
+    /// Replays a record. Returns nothing if the replay differs, because the state would be wrong.
+    ///
+    /// @param isWhole whether to go on after the instant, for a page whose reader can play on
+    /// @param again the simulation of the record's scenario, which has not started
     public Optional<Verified> replay(RecordedRun run, boolean isWhole, SimulatedRun again) {
         if (run.stored().isModified()) {
             return Optional.empty();
@@ -72,7 +70,7 @@ public final class MomentReplay {
         return isIdentical ? Optional.of(new Verified(finished, sentence)) : Optional.empty();
     }
 
-    /** Replays a recording. Its hash is at its end, so all of it is replayed. */
+    /// Replays a recording. Its hash is at its end, so all of it is replayed.
     public Optional<Verified> replay(RecordingFile file, List<TraceSink> listeners)
             throws BrokenRecordException, IOException {
         ReplayedRecording replay =
@@ -83,7 +81,7 @@ public final class MomentReplay {
         return replay.isIdentical() ? Optional.of(new Verified(replay.result().run(), sentence)) : Optional.empty();
     }
 
-    /** Reports round the end of a run, so the rounded time is accepted too. */
+    /// Reports round the end of a run, so the rounded time is accepted too.
     private void requireBefore(long endNanos) {
         if (nanos > endNanos && !RunText.time(nanos).equals(RunText.time(endNanos))) {
             throw new UsageException("--until " + Quantity.DURATION.text(nanos) + ": the saved run ends at "
@@ -91,7 +89,7 @@ public final class MomentReplay {
         }
     }
 
-    /** Describes some nodes, or all nodes if the set is empty. */
+    /// Describes some nodes, or all nodes if the set is empty.
     public Document report(Verified verified, Set<String> nodes, Optional<SpaceTime> diagram) {
         RunResult result = verified.run();
         MomentReport state = new MomentReport(moment, result, nodes);
@@ -116,10 +114,8 @@ public final class MomentReplay {
                 ImmutableList.of());
     }
 
-    /**
-     * The checks that have failed for good by the instant. Before the end, that excludes all checks that judge the run
-     * as a whole.
-     */
+    /// The checks that have failed for good by the instant. Before the end, that excludes all checks that judge the run
+    /// as a whole.
     private List<Verdict> failures(RunResult result) {
         List<ExpectationSpec> claims = result.scenario().claims();
         return IntStream.range(0, result.verdicts().size())

@@ -24,10 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Writes the scenario of a record as a file that gives the same run. The export runs nothing, and works without the
- * record's programs.
- */
+/// Writes the scenario of a record as a file that gives the same run. The export runs nothing, and works without the
+/// record's programs.
 public final class RecordExport {
 
     private static final String FILE = "record.yaml";
@@ -37,20 +35,16 @@ public final class RecordExport {
     private final RunPlan plan;
     private final String definition;
 
-    /**
-     * The directory from which the paths of the programs start; empty if there are no programs, or if they were not
-     * found.
-     */
+    /// The directory from which the paths of the programs start; empty if there are no programs, or if they were not
+    /// found.
     private final Optional<Path> home;
 
     private final SavedCode code;
     private final StringBuilder notes = new StringBuilder();
 
-    /**
-     * Reads a record.
-     *
-     * @throws BrokenRecordException if it is invalid, modified, or of a later release
-     */
+    /// Reads a record.
+    ///
+    /// @throws BrokenRecordException if it is invalid, modified, or of a later release
     public RecordExport(Workspace workspace, Path given) throws BrokenRecordException {
         this.workspace = workspace;
         this.stored = RecordedRun.open(workspace, given);
@@ -68,7 +62,7 @@ public final class RecordExport {
                 : RecordedRun.directoryOfPrograms(workspace, given, FILE, definition, origin);
     }
 
-    /** The text of the scenario, for a file in a directory. */
+    /// The text of the scenario, for a file in a directory.
     public String text(Path directory) throws BrokenRecordException {
         Tree.Mapping whole = YamlText.mapping(definition)
                 .orElseThrow(() -> new BrokenRecordException("its definition is not a scenario"));
@@ -99,10 +93,8 @@ public final class RecordExport {
         return path.isEmpty() ? "." : path.replace(File.separatorChar, '/');
     }
 
-    /**
-     * Does to a scenario what {@code --until} has done to the run. A file cannot say this if random faults or requests
-     * span that time.
-     */
+    /// Does to a scenario what `--until` has done to the run. A file cannot say this if random faults or requests span
+    /// that time.
     private Tree.Mapping until(Duration end, Tree.Mapping whole) {
         String time = ValueTypes.text(end);
         Tree.Mapping shorter = whole.copy();
@@ -131,7 +123,7 @@ public final class RecordExport {
                         .isPresent();
     }
 
-    /** The faults and requests of a scenario, in a form that can be compared. */
+    /// The faults and requests of a scenario, in a form that can be compared.
     private static List<?> schedule(Scenario written) {
         Scenario drawn = written.withDrawnFaults().withDrawnRequests();
         return List.of(
@@ -145,7 +137,7 @@ public final class RecordExport {
                 .scenario();
     }
 
-    /** Tells something both to the user and to later readers of the file. */
+    /// Tells something both to the user and to later readers of the file.
     private void note(String sentence) {
         workspace.report(sentence);
         notes.append("# Note: ").append(sentence).append('\n');

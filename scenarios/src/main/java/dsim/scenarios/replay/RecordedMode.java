@@ -22,14 +22,11 @@ import dsim.scenarios.yaml.YamlText;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The command {@code live WORD} or {@code serve WORD} that made a recording. */
+/// The command `live WORD` or `serve WORD` that made a recording.
 public record RecordedMode<C extends Record, O extends Record>(
         Recording recording, LiveModeDefinition<C, ?, O> mode, C config) {
 
-    /**
-     * The mode of a recording; empty for {@code live run}. The scenario of a mode has its word as name, and no fixed
-     * end.
-     */
+    /// The mode of a recording; empty for `live run`. The scenario of a mode has its word as name, and no fixed end.
     public static Optional<RecordedMode<?, ?>> of(Workspace workspace, Recording recording) {
         return recording.plan().read(workspace.algorithms(), ImmutableMap.of()).scenario().stream()
                 .filter(scenario -> scenario.stop().at().isEmpty())
@@ -47,7 +44,7 @@ public record RecordedMode<C extends Record, O extends Record>(
                         new RecordedMode<>(recording, mode, algorithm.config().cast(config)));
     }
 
-    /** A new observer; empty if the recording lacks options that it needs, as those before 0.3.0 do. */
+    /// A new observer; empty if the recording lacks options that it needs, as those before 0.3.0 do.
     Optional<LiveObserver> observer(ObserverClock clock) {
         Optional<ImmutableMap<String, String>> options = recording.options();
         if (options.isEmpty() && mode.options() != LiveMode.NoOptions.class) {

@@ -22,16 +22,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** The recording of a live run, of which only the first line has been read. */
+/// The recording of a live run, of which only the first line has been read.
 public record RecordingFile(Workspace workspace, Path path, Recording header, Scenario scenario, SavedCode code) {
 
-    /**
-     * A scenario that imitates a live run.
-     *
-     * @param omitted sentences on what the scenario leaves out
-     * @param isCut whether the scenario has room only for the beginning of the live run
-     * @param live the result of the live run, as far as the scenario covers it
-     */
+    /// A scenario that imitates a live run.
+    ///
+    /// @param omitted sentences on what the scenario leaves out
+    /// @param isCut whether the scenario has room only for the beginning of the live run
+    /// @param live the result of the live run, as far as the scenario covers it
     public record Model(String yaml, ImmutableList<String> omitted, boolean isCut, RunResult live) {}
 
     public static RecordingFile open(Workspace workspace, Path path, Consent consent)
@@ -44,12 +42,12 @@ public record RecordingFile(Workspace workspace, Path path, Recording header, Sc
         }
     }
 
-    /** Invalid UTF-8 is replaced: a recording may be truncated inside a character. */
+    /// Invalid UTF-8 is replaced: a recording may be truncated inside a character.
     private static Reader reader(Path path) throws IOException {
         return new InputStreamReader(Files.newInputStream(path), StandardCharsets.UTF_8);
     }
 
-    /** Replays all steps, without the observer of the live command. */
+    /// Replays all steps, without the observer of the live command.
     public ReplayedRecording replay(TraceSink... listeners) throws BrokenRecordException, IOException {
         return replay(new ObserverClock(() -> 0), () -> false, listeners);
     }
@@ -61,11 +59,9 @@ public record RecordingFile(Workspace workspace, Path path, Recording header, Sc
         }
     }
 
-    /**
-     * Replays the recording, and builds its model.
-     *
-     * @throws BrokenRecordException with the reason if there is no model
-     */
+    /// Replays the recording, and builds its model.
+    ///
+    /// @throws BrokenRecordException with the reason if there is no model
     public Model model() throws BrokenRecordException, IOException {
         Optional<RecordedMode<?, ?>> mode = RecordedMode.of(workspace, header);
         RecordedScenario model = new RecordedScenario(

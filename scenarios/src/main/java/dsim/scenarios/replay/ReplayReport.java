@@ -24,15 +24,15 @@ import java.util.List;
 import java.util.MissingResourceException;
 import java.util.Optional;
 
-/** Builds the report of a replay that differs from its record. */
+/// Builds the report of a replay that differs from its record.
 public final class ReplayReport {
 
-    /** The number of effects shown before and after the first difference. */
+    /// The number of effects shown before and after the first difference.
     private static final int CONTEXT = 3;
 
     private ReplayReport() {}
 
-    /** The report for a simulated run. */
+    /// The report for a simulated run.
     public static Document of(Verification verification) {
         Replay replay = verification.replay();
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
@@ -74,7 +74,7 @@ public final class ReplayReport {
                 divergence);
     }
 
-    /** Reports the stored results of a record that cannot be replayed, because its algorithm lacks some data. */
+    /// Reports the stored results of a record that cannot be replayed, because its algorithm lacks some data.
     public static Document ofStored(RecordedRun run, MissingResourceException missing) {
         Results results = run.stored().results();
         Facts facts = Facts.topLevel(
@@ -149,7 +149,7 @@ public final class ReplayReport {
                 + "; a record with an event log (run --log json --out DIR) names it";
     }
 
-    /** The report for a live run. */
+    /// The report for a live run.
     public static Document of(ReplayedRecording replay, Divergence divergence) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.add(Facts.topLevel(
@@ -207,12 +207,10 @@ public final class ReplayReport {
                         around(difference.again().effects(), difference.at(), CONTEXT + 1, "effect")));
     }
 
-    /**
-     * Lines around a difference, which is marked.
-     *
-     * @param at the index of the different line
-     * @param noun of a line, if there is none at that index
-     */
+    /// Lines around a difference, which is marked.
+    ///
+    /// @param at the index of the different line
+    /// @param noun of a line, if there is none at that index
     public static ImmutableList<String> around(List<String> lines, int at, int after, String noun) {
         ImmutableList.Builder<String> around = ImmutableList.builder();
         for (int i = Math.max(0, at - CONTEXT); i < Math.min(lines.size(), at + after); i++) {
@@ -224,7 +222,7 @@ public final class ReplayReport {
         return around.build();
     }
 
-    /** Gives a report the verdict of the recorded run, worded so that nobody takes a failed run for a failed replay. */
+    /// Gives a report the verdict of the recorded run, worded so that nobody takes a failed run for a failed replay.
     public static Document withVerdictOfRun(Document report, String summary) {
         return report.withVerdict(report.status(), "the recorded run: " + summary);
     }

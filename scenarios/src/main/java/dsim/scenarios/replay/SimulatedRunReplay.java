@@ -25,15 +25,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The reports about the replay of a record. If the replay is identical, they contain the report that {@code run}
- * prints.
- *
- * @param given the name by which the user knows the record
- */
+/// The reports about the replay of a record. If the replay is identical, they contain the report that `run` prints.
+///
+/// @param given the name by which the user knows the record
 public record SimulatedRunReplay(Workspace workspace, Path given, Verification verification, RunTimeline timeline) {
 
-    /** The report of an identical replay for a terminal. */
+    /// The report of an identical replay for a terminal.
     public Document forTerminal() {
         RunReport report = report();
         if (Files.isRegularFile(SavedFile.locate(workspace, given))) { // a pipe cannot be read again
@@ -52,7 +49,7 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
         return ReplayReport.withVerdictOfRun(run, run.summary() + judged + "; the replay is identical");
     }
 
-    /** The report for JSON, CSV and the page. */
+    /// The report for JSON, CSV and the page.
     public Document forFiles(Optional<SpaceTime> diagram) {
         RunReport report = report().diagram(diagram).next(command());
         if (verification.difference().isPresent()) {
@@ -65,7 +62,7 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
         return inputs().finish(report, result());
     }
 
-    /** Says which run the verdict on a page is about. */
+    /// Says which run the verdict on a page is about.
     public Answer subject() {
         return Answer.of(
                 verification.difference().isPresent()
@@ -73,7 +70,7 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
                         : "The replay is identical, and the verdict is about the recorded run.");
     }
 
-    /** The first line about an identical replay. */
+    /// The first line about an identical replay.
     public String identical() {
         return "identical: " + Numbers.grouped(result().events()) + " events, digest " + result().digest() + ", by "
                 + RecordedRun.versions(verification.run().stored().origin());
@@ -108,7 +105,7 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
                 edits());
     }
 
-    /** Empty if the record has no readable edits. A replay does not need them, and shows the changed values instead. */
+    /// Empty if the record has no readable edits. A replay does not need them, and shows the changed values instead.
     private Optional<List<Edit>> edits() {
         try {
             return verification.run().stored().history().map(EditHistory::edits);

@@ -7,10 +7,10 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.function.LongSupplier;
 
-/** Ends a simulated run at the first possible event after a number of events. */
+/// Ends a simulated run at the first possible event after a number of events.
 public record StopAfter(LongSupplier events) implements TraceSink {
 
-    /** The events that no actor causes. See {@link RunStoppedException}. */
+    /// The events that no actor causes. See [RunStoppedException].
     private static final ImmutableSet<TraceEvent.Kind> KINDS =
             Sets.immutableEnumSet(TraceEvent.Kind.START, TraceEvent.Kind.DELIVER, TraceEvent.Kind.TIMER);
 

@@ -13,14 +13,12 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * A record together with the result of its replay.
- *
- * @param replay the comparison of the two runs
- */
+/// A record together with the result of its replay.
+///
+/// @param replay the comparison of the two runs
 public record Verification(RecordedRun run, Replay replay) {
 
-    /** Replays a record by executing {@code again}, a simulation of the record's scenario that has not started. */
+    /// Replays a record by executing `again`, a simulation of the record's scenario that has not started.
     public static Verification of(RecordedRun run, SimulatedRun again) throws IOException {
         try (LogComparison log =
                 new LogComparison(run.log(), run.stored().origin().sameEvent())) {
@@ -29,10 +27,8 @@ public record Verification(RecordedRun run, Replay replay) {
         }
     }
 
-    /**
-     * The proof that the record was modified, if there is one: its hash is wrong, or the build that it names gets other
-     * results from the same events.
-     */
+    /// The proof that the record was modified, if there is one: its hash is wrong, or the build that it names gets
+    /// other results from the same events.
     public Optional<String> modification() throws BrokenRecordException {
         boolean isModified = run.stored().isModified();
         if (replay.difference().isPresent()) {
@@ -51,14 +47,14 @@ public record Verification(RecordedRun run, Replay replay) {
                 .map(Verification::despiteSameEvents);
     }
 
-    /** How the replay differs from the record; empty if it is identical, apart from corrected and added results. */
+    /// How the replay differs from the record; empty if it is identical, apart from corrected and added results.
     public Optional<String> difference() {
         return replay.difference()
                 .map(difference -> "the run differs after event " + difference.after())
                 .or(() -> changedResult().or(this::changedLog).map(Verification::despiteSameEvents));
     }
 
-    /** The corrections that give other results from the same events, each with the old and new values. */
+    /// The corrections that give other results from the same events, each with the old and new values.
     public ImmutableList<String> correctedResults() {
         Results stored = run.stored().results();
         Results now = Results.of(replay.again());

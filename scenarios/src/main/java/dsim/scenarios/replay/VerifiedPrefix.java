@@ -5,7 +5,7 @@ import dsim.trace.Digest;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 
-/** Verifies the beginning of a replay: up to an instant, and on to the record's next checkpoint. */
+/// Verifies the beginning of a replay: up to an instant, and on to the record's next checkpoint.
 final class VerifiedPrefix implements TraceSink {
 
     private final RunRecord record;
@@ -31,15 +31,13 @@ final class VerifiedPrefix implements TraceSink {
         return false;
     }
 
-    /** The number of events up to the instant. */
+    /// The number of events up to the instant.
     long events() {
         return events;
     }
 
-    /**
-     * The number of events that the replay needs. It includes the first event after the instant, which proves that no
-     * event is missing.
-     */
+    /// The number of events that the replay needs. It includes the first event after the instant, which proves that no
+    /// event is missing.
     long needed() {
         long interval = record.marks().interval();
         return (events / interval + 1) * interval;

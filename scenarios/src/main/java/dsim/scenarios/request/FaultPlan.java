@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** How the faults of the command line fit into the plan of a scenario. */
+/// How the faults of the command line fit into the plan of a scenario.
 public final class FaultPlan {
 
     private static final int QUOTED_MAX = 3;
@@ -32,7 +32,7 @@ public final class FaultPlan {
         return scenario.mappingsIn("faults").values().stream().map(FlowText::of).toList();
     }
 
-    /** Says which faults a new list has replaced. Whoever empties the list knows that the faults are gone. */
+    /// Says which faults a new list has replaced. Whoever empties the list knows that the faults are gone.
     static Optional<String> replaced(Tree.Mapping written, Tree.Mapping changed) {
         List<String> now = faults(changed);
         List<String> gone =
@@ -47,10 +47,8 @@ public final class FaultPlan {
                 + faults(written).size() + "]={...}'");
     }
 
-    /**
-     * The indexes of the faults from short options. This command's faults come last, and a saved run's faults are found
-     * by their text.
-     */
+    /// The indexes of the faults from short options. This command's faults come last, and a saved run's faults are
+    /// found by their text.
     static List<Integer> indexesOfAdded(Request request) {
         List<String> saved = request.source().edits().stream()
                 .filter(edit -> edit.fault().isPresent())
@@ -66,10 +64,8 @@ public final class FaultPlan {
                 .toList();
     }
 
-    /**
-     * The indexes of the added faults that would change the scenario's storm or its plan, because they lack
-     * {@code added: true}.
-     */
+    /// The indexes of the added faults that would change the scenario's storm or its plan, because they lack
+    /// `added: true`.
     static List<Integer> disturbing(Request request) {
         Optional<Scenario> scenario = RunLength.faults(request.allEdits()).isEmpty()
                 ? Optional.empty()
@@ -89,7 +85,7 @@ public final class FaultPlan {
                 .toList();
     }
 
-    /** Whether an added crash may take the place of a planned crash as the plan's {@code last-crashed}. */
+    /// Whether an added crash may take the place of a planned crash as the plan's `last-crashed`.
     private static boolean mayReplaceCrash(FaultSchedule.Entry added, List<FaultSchedule.Entry> plan) {
         boolean precedesUse = plan.stream()
                 .filter(fault -> Targets.usesLastCrashed(fault.fault()))
@@ -97,7 +93,7 @@ public final class FaultPlan {
         return Targets.setsLastCrashed(added) && plan.stream().anyMatch(Targets::setsLastCrashed) && precedesUse;
     }
 
-    /** Says that a fault comes after all reads and writes of the workload. */
+    /// Says that a fault comes after all reads and writes of the workload.
     static Optional<String> afterLastRequest(Scenario scenario, ShortFault fault) {
         if (scenario.algorithms().stream()
                 .allMatch(algorithm -> algorithm.history().isEmpty())) {
@@ -112,7 +108,7 @@ public final class FaultPlan {
                         + ". To see how the fault affects requests, let it begin before " + ValueTypes.text(last));
     }
 
-    /** Says that an end cuts off a fault or a request only because it was postponed. */
+    /// Says that an end cuts off a fault or a request only because it was postponed.
     static Optional<String> postponedBeyond(Duration end, Tree.Mapping written, Scenario scenario) {
         long meantToBeLater = Stream.concat(
                         Postponement.writtenTimes(written, "faults"), Postponement.writtenTimes(written, "workload"))
@@ -130,7 +126,7 @@ public final class FaultPlan {
                         + ValueTypes.text(Collections.max(later)) + ". Choose a later end");
     }
 
-    /** A time for an example: 5 s after the last node has started, or earlier in a short run. */
+    /// A time for an example: 5 s after the last node has started, or earlier in a short run.
     static String exampleTime(Scenario scenario) {
         Duration started =
                 scenario.groups().stream().flatMap(Group::startTimes).reduce(Duration.ZERO, Comparators::max);
@@ -141,13 +137,13 @@ public final class FaultPlan {
                 .orElse(time));
     }
 
-    /** An entry of {@code faults} that suits a scenario. */
+    /// An entry of `faults` that suits a scenario.
     public static String exampleCrash(Scenario scenario) {
         return "{at: " + exampleTime(scenario) + ", crash: "
                 + scenario.groups().getFirst().addresses().getFirst().host() + "}";
     }
 
-    /** The last start among the nodes and groups that a fault names, if none of them starts before the fault. */
+    /// The last start among the nodes and groups that a fault names, if none of them starts before the fault.
     static Optional<Duration> startAfter(ShortFault fault, Scenario scenario) {
         List<Duration> starts = scenario.groups().stream()
                 .flatMap(group -> group.numbers().entrySet().stream()

@@ -8,9 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The edits that dsim adds to the user's edits. They make room for further faults, and keep everything else as it was.
- */
+/// The edits that dsim adds to the user's edits. They make room for further faults, and keep everything else as it was.
 final class ImpliedEdits {
 
     private static final List<Edit> WITHOUT_PLAN =
@@ -18,7 +16,7 @@ final class ImpliedEdits {
 
     private ImpliedEdits() {}
 
-    /** Completes a request that has all edits of the user. An invalid request stays invalid. */
+    /// Completes a request that has all edits of the user. An invalid request stays invalid.
     static Request of(Request given) {
         Request counted = given.with(OmittedNodes.edits(given));
         Request fitted = CalmWindow.of(counted).map(counted::with).orElse(counted);
@@ -35,7 +33,7 @@ final class ImpliedEdits {
         return withMarks(withRoom.with(CoordinatorCrash.edits(withRoom)));
     }
 
-    /** New random faults in a saved run get the window that they would have had before dsim lengthened that run. */
+    /// New random faults in a saved run get the window that they would have had before dsim lengthened that run.
     private static List<Edit> pinsInLengthenedRecord(Request asked) {
         List<Edit> earlier = asked.source().edits();
         boolean changesChaos = asked.edits().stream().anyMatch(edit -> edit.isWithin("chaos"));
@@ -50,12 +48,12 @@ final class ImpliedEdits {
                 .orElse(List.of());
     }
 
-    /** Adds an end that dsim has chosen. The random faults stay where they were. */
+    /// Adds an end that dsim has chosen. The random faults stay where they were.
     static Request withMovedEnd(Request request, Edit end) {
         return request.with(end).with(pins(request, end));
     }
 
-    /** The edits with which another end leaves the random faults where they are. */
+    /// The edits with which another end leaves the random faults where they are.
     static List<Edit> pins(Request request, Edit end) {
         return pinsBetween(request, request.with(end));
     }
@@ -74,10 +72,8 @@ final class ImpliedEdits {
                 .orElse(List.of());
     }
 
-    /**
-     * A later {@code --until} becomes the scenario's end if the scenario needs that time, because a record must be
-     * valid by itself.
-     */
+    /// A later `--until` becomes the scenario's end if the scenario needs that time, because a record must be valid by
+    /// itself.
     private static Request withRoomBeforeCut(Request request) {
         if (request.end().isEmpty() || request.compiles()) {
             return request;
@@ -86,9 +82,7 @@ final class ImpliedEdits {
         return RunLength.mayEndBefore(request.tree(), cut) ? withMovedEnd(request, RunLength.endAt(cut)) : request;
     }
 
-    /**
-     * Marks the added faults that need it. A fault that has disturbed the saved run already stays as it was recorded.
-     */
+    /// Marks the added faults that need it. A fault that has disturbed the saved run already stays as it was recorded.
     private static Request withMarks(Request request) {
 
         boolean replacesFaults =

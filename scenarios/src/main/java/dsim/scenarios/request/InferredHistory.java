@@ -25,10 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Works out the history of a record that does not store it, from the record's list of changes and the scenario that it
- * was made from.
- */
+/// Works out the history of a record that does not store it, from the record's list of changes and the scenario that it
+/// was made from.
 final class InferredHistory {
 
     private InferredHistory() {}
@@ -69,7 +67,7 @@ final class InferredHistory {
         return new EditHistory(edits, run.reading().definition().orElseThrow(), Optional.empty());
     }
 
-    /** dsim lists its own end after the added faults, so only an end before them is surely the user's end. */
+    /// dsim lists its own end after the added faults, so only an end before them is surely the user's end.
     private static ImmutableList<Edit> edits(RecordedRun run) {
         List<Edit> edits = new ArrayList<>();
         run.stored().changes().map(Changes::values).orElse(ImmutableMap.of()).forEach((path, value) -> {
@@ -83,7 +81,7 @@ final class InferredHistory {
         return ImmutableList.copyOf(edits);
     }
 
-    /** The faults came from short options if exactly these options would have given the recorded end. */
+    /// The faults came from short options if exactly these options would have given the recorded end.
     private static ImmutableList<Edit> withShortFaults(ImmutableList<Edit> edits, Tree.Mapping original) {
         ImmutableList<Edit> shortened = ImmutableList.copyOf(Lists.transform(edits, InferredHistory::shortened));
         List<String> ends =

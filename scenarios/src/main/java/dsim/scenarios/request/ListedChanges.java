@@ -10,16 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/**
- * Lists edits so that applying the list in its order gives the same scenario. In JSON, the list is an object, so each
- * path can occur only once. A repeated path keeps its first position. If that would change the result, the list shows
- * the whole section instead.
- */
+/// Lists edits so that applying the list in its order gives the same scenario. In JSON, the list is an object, so each
+/// path can occur only once. A repeated path keeps its first position. If that would change the result, the list shows
+/// the whole section instead.
 final class ListedChanges {
 
     private ListedChanges() {}
 
-    /** The values by their paths. The request's scenario has all these edits. */
+    /// The values by their paths. The request's scenario has all these edits.
     static Map<String, String> of(List<Edit> edits, Request request) {
         Map<String, String> values = new LinkedHashMap<>();
         List<String> wholeSections = IntStream.range(0, edits.size())
@@ -38,7 +36,7 @@ final class ListedChanges {
         return values;
     }
 
-    /** Whether an edit repeats a path, but cannot simply replace the first edit of that path. */
+    /// Whether an edit repeats a path, but cannot simply replace the first edit of that path.
     private static boolean dependsOnOrder(Edit edit, List<Edit> earlier) {
         int first = Lists.transform(earlier, Edit::path).indexOf(edit.path());
         return first >= 0 && earlier.subList(first, earlier.size()).stream().anyMatch(other -> interfere(edit, other));
@@ -55,10 +53,8 @@ final class ListedChanges {
         return edit.text().matches("|~|null") && dotted(edit).matches(".*\\.[0-9]+");
     }
 
-    /**
-     * The path of all values that an edit may change. One end replaces another end, and a node's start is part of its
-     * group's start.
-     */
+    /// The path of all values that an edit may change. One end replaces another end, and a node's start is part of its
+    /// group's start.
     private static String reach(Edit edit) {
         String path = dotted(edit);
         if (shiftsList(edit)) {

@@ -17,22 +17,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Finds the node that a user means by a number. An option that changes a scenario looks at the written scenario, which
- * may not compile until all options are applied.
- */
+/// Finds the node that a user means by a number. An option that changes a scenario looks at the written scenario, which
+/// may not compile until all options are applied.
 public final class NodeNumbers {
 
-    /** The parameter in which an algorithm lists the identifiers of its nodes. */
+    /// The parameter in which an algorithm lists the identifiers of its nodes.
     public static final String IDS = "ids";
 
     private NodeNumbers() {}
 
-    /**
-     * The name of the node that has a word as its identifier; otherwise the word itself.
-     *
-     * @throws IllegalArgumentException if the scenario lists identifiers, but the number selects none of its nodes
-     */
+    /// The name of the node that has a word as its identifier; otherwise the word itself.
+    ///
+    /// @throws IllegalArgumentException if the scenario lists identifiers, but the number selects none of its nodes
     public static String name(String word, Tree.Mapping scenario) {
         Map<String, Tree.Mapping> groups = scenario.mappingsIn("nodes");
         if (!Cells.isDigits(word) || groups.isEmpty()) {
@@ -63,7 +59,7 @@ public final class NodeNumbers {
         return word;
     }
 
-    /** The name of the node that has a word as its identifier in a compiled scenario; otherwise the word itself. */
+    /// The name of the node that has a word as its identifier in a compiled scenario; otherwise the word itself.
     public static String name(String word, Scenario scenario) {
         if (!Cells.isDigits(word)) {
             return word;
@@ -82,16 +78,14 @@ public final class NodeNumbers {
         return word;
     }
 
-    /** Whether an algorithm's nodes are named after their identifiers, as in p80, unless a scenario lists others. */
+    /// Whether an algorithm's nodes are named after their identifiers, as in p80, unless a scenario lists others.
     private static boolean isProcess(String algorithm) {
         return Labs.inputs("--" + IDS)
                 .anyMatch(input -> input.places() instanceof Input.Places.Processes of
                         && of.algorithms().contains(algorithm));
     }
 
-    /**
-     * Like {@link #name(String, Tree.Mapping)}, but a number that is no identifier counts the nodes of the first group.
-     */
+    /// Like [#name(String, Tree.Mapping)], but a number that is no identifier counts the nodes of the first group.
     public static String starter(String word, Tree.Mapping scenario) {
         String name = name(word, scenario);
         return Cells.isDigits(name) ? prefix(scenario) + name : name;

@@ -19,16 +19,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * The corrections that a changed run lacks, because it was made from a saved run that is older than they are.
- *
- * @param corrections each correction in words, by the value of {@code --set} that switches it on
- */
+/// The corrections that a changed run lacks, because it was made from a saved run that is older than they are.
+///
+/// @param corrections each correction in words, by the value of `--set` that switches it on
 public record OldBehaviour(Request request, ImmutableMap<String, String> corrections) {
 
     private static final int NAMED_MAX = 2;
 
-    /** Finds the old behaviour of a request's scenario; empty if there is none that the user has not just asked for. */
+    /// Finds the old behaviour of a request's scenario; empty if there is none that the user has not just asked for.
     public static Optional<OldBehaviour> of(Request request, Scenario scenario) {
         if (!(request.source() instanceof SavedSource)) {
             return Optional.empty();
@@ -66,18 +64,18 @@ public record OldBehaviour(Request request, ImmutableMap<String, String> correct
                 : Optional.of(new OldBehaviour(request, ImmutableMap.copyOf(corrections)));
     }
 
-    /** The request with all corrections. */
+    /// The request with all corrections.
     public Request corrected() {
         return request.with(corrections.keySet().stream().map(Edit::set).toList());
     }
 
-    /** The command that runs the {@link #corrected} request. */
+    /// The command that runs the [#corrected] request.
     public Command command() {
         SavedSource saved = (SavedSource) request.source();
         return saved.workspace.call().with(corrected().command(new Consent(Consent.isNeededFor(saved.scenario()))));
     }
 
-    /** Says what is old, and which options correct it. */
+    /// Says what is old, and which options correct it.
     public List<String> sentences() {
         List<String> named = corrections.values().stream()
                 .distinct()

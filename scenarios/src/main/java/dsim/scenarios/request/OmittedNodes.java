@@ -9,15 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Lets {@code --nodes} give the typed size to a group that omits nodes, as the groups of a shrunk scenario do. The
- * group grows and shrinks at its end, so its nodes keep the names that the faults use.
- */
+/// Lets `--nodes` give the typed size to a group that omits nodes, as the groups of a shrunk scenario do. The group
+/// grows and shrinks at its end, so its nodes keep the names that the faults use.
 final class OmittedNodes {
 
     private OmittedNodes() {}
 
-    /** The {@code count} with which a group has a size. An invalid size stays as it is, for the compiler to report. */
+    /// The `count` with which a group has a size. An invalid size stays as it is, for the compiler to report.
     static String count(Tree.Mapping scenario, String name, String size) {
         Tree.Mapping group = scenario.mappingsIn("nodes").get(name);
         Integer wanted = Ints.tryParse(size);
@@ -33,7 +31,7 @@ final class OmittedNodes {
         return count == wanted ? size : Long.toString(count);
     }
 
-    /** The edits that drop the omitted nodes beyond the end of a group that {@code --nodes} has made smaller. */
+    /// The edits that drop the omitted nodes beyond the end of a group that `--nodes` has made smaller.
     static List<Edit> edits(Request request) {
         List<String> resized = request.edits().stream()
                 .filter(edit -> edit.shortOption().equals(Optional.of(ShortOption.NODES)))
@@ -57,7 +55,7 @@ final class OmittedNodes {
         return ImmutableList.copyOf(edits);
     }
 
-    /** The numbers of a group's omitted nodes, in ascending order. */
+    /// The numbers of a group's omitted nodes, in ascending order.
     private static List<Integer> numbers(String name, Tree.Mapping group) {
         return ShortOption.omitted(group).stream()
                 .filter(node -> node.startsWith(name))

@@ -13,10 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Keeps the random faults of a run when dsim moves its end. By default, the window of {@code chaos} follows the end, so
- * dsim writes the window into the scenario. Such an edit is called a pin.
- */
+/// Keeps the random faults of a run when dsim moves its end. By default, the window of `chaos` follows the end, so dsim
+/// writes the window into the scenario. Such an edit is called a pin.
 public final class RandomWindow {
 
     private static final String FROM = "chaos.from";
@@ -25,7 +23,7 @@ public final class RandomWindow {
 
     private RandomWindow() {}
 
-    /** The pins that give a scenario with a moved end the window that it had before. */
+    /// The pins that give a scenario with a moved end the window that it had before.
     public static List<Edit> pins(Scenario before, ScenarioDraft moved) {
         if (before.chaos().isEmpty()) {
             return List.of();
@@ -46,12 +44,12 @@ public final class RandomWindow {
                 .map(_ -> Edit.ofDsim(path + "=" + ValueTypes.text(time)));
     }
 
-    /** Whether an edit sets or removes a pin. */
+    /// Whether an edit sets or removes a pin.
     static boolean isPin(Edit edit) {
         return edit.author() == Edit.Author.DSIM && BOUNDS.contains(edit.path());
     }
 
-    /** The edits that remove the earlier pins, if the user now sets a value from which the window follows. */
+    /// The edits that remove the earlier pins, if the user now sets a value from which the window follows.
     static List<Edit> releases(List<Edit> earlier, List<Edit> further) {
         boolean movesWindow = further.stream()
                 .filter(edit -> edit.author() == Edit.Author.USER)
@@ -65,7 +63,7 @@ public final class RandomWindow {
                 : List.of();
     }
 
-    /** Leaves out the pins that a later edit has replaced or removed, and their removals. */
+    /// Leaves out the pins that a later edit has replaced or removed, and their removals.
     static ImmutableList<Edit> withoutOutdatedPins(List<Edit> edits) {
         List<Edit> kept = new ArrayList<>();
         for (Edit edit : edits) {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** The recording of a live run. A changed run simulates its model. */
+/// The recording of a live run. A changed run simulates its model.
 public final class RecordingSource extends SavedSource {
 
     private final Supplier<RecordingFile> file;
@@ -53,7 +53,7 @@ public final class RecordingSource extends SavedSource {
         return model.get();
     }
 
-    /** Whether other processes have run some nodes, so that the live result covers only a part of the model. */
+    /// Whether other processes have run some nodes, so that the live result covers only a part of the model.
     public boolean isPartial() {
         return file.get().header().plan().placement().isPresent();
     }

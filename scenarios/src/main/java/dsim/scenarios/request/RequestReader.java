@@ -20,10 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Compiles the requests of one command, and tells the user about their errors and surprises. It gives each warning
- * once.
- */
+/// Compiles the requests of one command, and tells the user about their errors and surprises. It gives each warning
+/// once.
 public final class RequestReader {
 
     private final Workspace workspace;
@@ -53,7 +51,7 @@ public final class RequestReader {
         return compiler.tree(request.source().file(), request.source().files(), request.overrides());
     }
 
-    /** In a grid, an added fault need not suit every point, so it is not compared with the starts and the workload. */
+    /// In a grid, an added fault need not suit every point, so it is not compared with the starts and the workload.
     ParseResult valid(Request request, boolean isOfGrid) {
         ParseResult reading = request.read();
         OptionErrors.refuse(request, reading);
@@ -66,11 +64,9 @@ public final class RequestReader {
         return reading;
     }
 
-    /**
-     * Reports the errors of a scenario. Its warnings are reported only if it is the command's first scenario.
-     *
-     * @throws UsageException if there are errors
-     */
+    /// Reports the errors of a scenario. Its warnings are reported only if it is the command's first scenario.
+    ///
+    /// @throws UsageException if there are errors
     public Scenario report(ParseResult reading) {
         if (isSilent) {
             return reading.scenario().orElseThrow(() -> new UsageException(""));
@@ -84,7 +80,7 @@ public final class RequestReader {
         return scenario;
     }
 
-    /** Warns if an algorithm cannot do its job with so many nodes. */
+    /// Warns if an algorithm cannot do its job with so many nodes.
     public void warnOfSize(Scenario scenario) {
         for (Group group : scenario.groups()) {
             if (group.program().config() instanceof LimitedInSize config) {
@@ -114,7 +110,7 @@ public final class RequestReader {
         }
     }
 
-    /** A node that has not started cannot crash, so the refusal offers the first moment at which it can. */
+    /// A node that has not started cannot crash, so the refusal offers the first moment at which it can.
     private void refuseCrashBeforeStart(Edit.Given given, ShortFault fault, Scenario scenario) {
         Optional<Duration> start = FaultPlan.startAfter(fault, scenario);
         if (fault.option() == ShortOption.CRASH && start.isPresent()) {
@@ -128,7 +124,7 @@ public final class RequestReader {
         }
     }
 
-    /** Warns if the time at which an option stops the run cuts off an added fault, or something that was postponed. */
+    /// Warns if the time at which an option stops the run cuts off an added fault, or something that was postponed.
     public void warnOfCut(Request request, Scenario scenario, Duration end) {
         RunLength.faults(request.edits()).stream()
                 .filter(fault -> FaultPlan.end(fault).compareTo(end) > 0)
@@ -148,7 +144,7 @@ public final class RequestReader {
         }
     }
 
-    /** The warnings that are not about a place in the scenario. */
+    /// The warnings that are not about a place in the scenario.
     public ImmutableList<String> warnings() {
         return ImmutableList.copyOf(warnings);
     }

@@ -32,22 +32,20 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * The run that a command asks for. It decides whether a record is a record of this run, both for {@code run --out} and
- * for {@code replay --against}.
- *
- * <p>A record matches if the same request would have produced it with the record's release. So a difference does not
- * count if dsim has caused it, by a migration or by changing a shipped scenario.
- */
+/// The run that a command asks for. It decides whether a record is a record of this run, both for `run --out` and for
+/// `replay --against`.
+///
+/// A record matches if the same request would have produced it with the record's release. So a difference does not
+/// count if dsim has caused it, by a migration or by changing a shipped scenario.
 public record RequestedRun(Workspace workspace, Request request) {
 
-    /** How the scenario of a record relates to the requested scenario. */
+    /// How the scenario of a record relates to the requested scenario.
     public sealed interface Match {
 
-        /** The scenarios are the same. */
+        /// The scenarios are the same.
         record Same() implements Match {}
 
-        /** The record has the requested scenario as it was before dsim corrected a part of it. */
+        /// The record has the requested scenario as it was before dsim corrected a part of it.
         record Former(String part, TreeDifference change) implements Match {
 
             public String explanation(Origin recorded) {
@@ -55,26 +53,22 @@ public record RequestedRun(Workspace workspace, Request request) {
             }
         }
 
-        /** The user has run another scenario. */
+        /// The user has run another scenario.
         record Other(TreeDifference difference) implements Match {}
     }
 
-    /**
-     * Releases often change the end and the checks of a shipped scenario, so a difference in the simulated system tells
-     * more.
-     */
+    /// Releases often change the end and the checks of a shipped scenario, so a difference in the simulated system
+    /// tells more.
     private static final Comparator<TreeDifference> SYSTEM_FIRST =
             Comparator.comparing(difference -> difference.path().matches("(stop|expect)\\b.*"));
 
     private static final String CRASH_OR_STARTER = "(faults\\[0]\\.crash|workload\\[\\d+]\\.(node|else)).*";
 
-    /**
-     * Compares the scenario of a record with the requested scenario, which must be valid.
-     *
-     * @param directory the directory from which the paths in the record lead to its programs
-     * @param paths removes the parts of the programs' paths that may differ
-     * @throws BrokenRecordException if the scenario of the record is invalid
-     */
+    /// Compares the scenario of a record with the requested scenario, which must be valid.
+    ///
+    /// @param directory the directory from which the paths in the record lead to its programs
+    /// @param paths removes the parts of the programs' paths that may differ
+    /// @throws BrokenRecordException if the scenario of the record is invalid
     public Match match(StoredRecord stored, Path directory, UnaryOperator<Tree.Mapping> paths)
             throws BrokenRecordException {
         Match match = compare(stored, directory, paths);
@@ -125,10 +119,8 @@ public record RequestedRun(Workspace workspace, Request request) {
                 : new Match.Other(fromFormer.get());
     }
 
-    /**
-     * Names the rule for edits that has caused a difference, if dsim has corrected this rule since the record was
-     * written.
-     */
+    /// Names the rule for edits that has caused a difference, if dsim has corrected this rule since the record was
+    /// written.
     private Optional<String> correctedPart(TreeDifference difference, StoredRecord stored) {
         if (request.isLengthened()
                 && stored.origin().predatesLengthenedRuns()
@@ -183,10 +175,8 @@ public record RequestedRun(Workspace workspace, Request request) {
                                 && group.getValue().value("hash").isEmpty());
     }
 
-    /**
-     * The first value that is wrong in every reading of a record: both after its migration, and with today's defaults
-     * instead.
-     */
+    /// The first value that is wrong in every reading of a record: both after its migration, and with today's defaults
+    /// instead.
     private static Optional<TreeDifference> difference(
             List<Tree.Mapping> readings, Tree.Mapping wanted, Predicate<TreeDifference> counts) {
         Set<String> withDefaults = TreeDifference.between(readings.getLast(), wanted).stream()
@@ -206,10 +196,8 @@ public record RequestedRun(Workspace workspace, Request request) {
         return !stored.origin().build().release().equals(BuildVersion.number());
     }
 
-    /**
-     * The files of the oldest releases are not kept. Their records match if the oldest kept file gives the same events
-     * and verdict.
-     */
+    /// The files of the oldest releases are not kept. Their records match if the oldest kept file gives the same events
+    /// and verdict.
     private boolean givesSameRun(Request former, StoredRecord stored) {
         Request asThen = former;
         if (stored.predatesTcpModels()) {
@@ -229,7 +217,7 @@ public record RequestedRun(Workspace workspace, Request request) {
                 .isPresent();
     }
 
-    /** Removes the values that the release of a record may have chosen differently. */
+    /// Removes the values that the release of a record may have chosen differently.
     private Tree.Mapping essentials(Tree.Mapping scenario, StoredRecord stored) {
         if (isShippedByAnotherRelease(stored)) {
             Changes.PROSE.forEach(scenario::remove);

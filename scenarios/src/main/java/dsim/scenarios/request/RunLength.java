@@ -16,13 +16,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The rule for the length of a run: after the last added fault, it gets its usual length, so that the nodes can notice
- * and recover.
- */
+/// The rule for the length of a run: after the last added fault, it gets its usual length, so that the nodes can notice
+/// and recover.
 public final class RunLength {
 
-    /** A partition shows only when a message meets it, and an idle client may be silent for a minute. */
+    /// A partition shows only when a message meets it, and an idle client may be silent for a minute.
     private static final Duration LASTING_PARTITION_MIN = Duration.ofSeconds(90);
 
     private RunLength() {}
@@ -39,11 +37,9 @@ public final class RunLength {
         return edits.stream().flatMap(edit -> edit.fault().stream()).toList();
     }
 
-    /**
-     * The edit that lengthens a run for new faults; empty if there are none, or if the user has set the end.
-     *
-     * @param earlier the edits of a saved run, for whose faults the scenario has been lengthened already
-     */
+    /// The edit that lengthens a run for new faults; empty if there are none, or if the user has set the end.
+    ///
+    /// @param earlier the edits of a saved run, for whose faults the scenario has been lengthened already
     static Optional<Edit> laterEnd(Tree.Mapping scenario, List<Edit> earlier, List<Edit> added) {
         List<Edit> all = ImmutableList.copyOf(Iterables.concat(earlier, added));
         if (faults(added).isEmpty()
@@ -60,14 +56,14 @@ public final class RunLength {
         return movedEnd(stop, end -> endOfFaults(all).plus(Comparators.max(end.minus(endOfFaults(earlier)), least)));
     }
 
-    /** The edit that takes back the lengthening for the faults of a saved run. */
+    /// The edit that takes back the lengthening for the faults of a saved run.
     static Optional<Edit> usualEnd(Tree.Mapping scenario, List<Edit> earlier) {
         return scenario.mapping("stop")
                 .filter(_ -> earlier.stream().anyMatch(RunLength::isSetBy))
                 .flatMap(stop -> movedEnd(stop, end -> end.minus(endOfFaults(earlier))));
     }
 
-    /** The edit that moves each time of a scenario's {@code stop}; empty if the end has no valid time. */
+    /// The edit that moves each time of a scenario's `stop`; empty if the end has no valid time.
     public static Optional<Edit> movedEnd(Tree.Mapping stop, UnaryOperator<Duration> move) {
         String key = keyOfEnd(stop);
         try {
@@ -88,7 +84,7 @@ public final class RunLength {
                 .orElse("at-least");
     }
 
-    /** Whether the earliest end that a scenario states is valid, and lies before a time. */
+    /// Whether the earliest end that a scenario states is valid, and lies before a time.
     static boolean mayEndBefore(Tree.Mapping scenario, Duration time) {
         if (!(scenario.value("stop").orElse(null) instanceof Tree.Mapping stop)) {
             return false;

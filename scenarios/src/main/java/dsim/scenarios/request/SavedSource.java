@@ -12,13 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
-/**
- * A saved run. It can be replayed as it is, or give its scenario to a changed run. Its file is read when it is first
- * needed.
- */
+/// A saved run. It can be replayed as it is, or give its scenario to a changed run. Its file is read when it is first
+/// needed.
 public abstract sealed class SavedSource implements RunSource, RepeatableRun permits RecordSource, RecordingSource {
 
-    /** Work that may find the saved run broken. */
+    /// Work that may find the saved run broken.
     interface Reading<T> {
         T get() throws BrokenRecordException, IOException;
     }
@@ -33,10 +31,10 @@ public abstract sealed class SavedSource implements RunSource, RepeatableRun per
         this.argument = argument;
     }
 
-    /** The scenario with the seed and the edits of the saved run. Its paths start in the working directory. */
+    /// The scenario with the seed and the edits of the saved run. Its paths start in the working directory.
     public abstract String yaml();
 
-    /** The scenario as a file for people, which will be saved in a directory. */
+    /// The scenario as a file for people, which will be saved in a directory.
     abstract String export(Path directory);
 
     @Override

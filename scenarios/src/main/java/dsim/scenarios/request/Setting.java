@@ -7,12 +7,10 @@ import dsim.scenarios.workspace.UsageException;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * The values of a scenario that a short option, or the option of a parameter, sets.
- *
- * @param paths a parameter has a path in each group; a sweep names it by the first path
- * @param values only a sweep has several values
- */
+/// The values of a scenario that a short option, or the option of a parameter, sets.
+///
+/// @param paths a parameter has a path in each group; a sweep names it by the first path
+/// @param values only a sweep has several values
 public record Setting(Edit.Given given, ImmutableList<String> paths, ImmutableList<String> values) {
 
     public static Setting of(Edit.Given given, String path, String value) {
@@ -35,14 +33,14 @@ public record Setting(Edit.Given given, ImmutableList<String> paths, ImmutableLi
         return ShortOption.named(given.option()).isPresent();
     }
 
-    /** The edits for one of the values. */
+    /// The edits for one of the values.
     public List<Edit> edits(String value) {
         return paths.stream()
                 .map(path -> new Edit(Edit.Author.USER, given, path + "=" + value))
                 .toList();
     }
 
-    /** The edits that all runs of the command get. */
+    /// The edits that all runs of the command get.
     public static List<Edit> fixed(List<Setting> settings) {
         return settings.stream()
                 .filter(each -> !each.isVaried())

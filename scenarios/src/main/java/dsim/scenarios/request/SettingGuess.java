@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds the values of a scenario that a bare name, such as {@code transport}, was probably meant to set. */
+/// Finds the values of a scenario that a bare name, such as `transport`, was probably meant to set.
 public final class SettingGuess {
 
     private static final ImmutableMap<String, String> SYNONYMS = ImmutableMap.of(
@@ -39,11 +39,9 @@ public final class SettingGuess {
 
     private SettingGuess() {}
 
-    /**
-     * The arguments that set a value at its whole path; empty if no path gives a valid scenario.
-     *
-     * @param mayShorten whether the arguments may be {@linkplain ShortOption short options}
-     */
+    /// The arguments that set a value at its whole path; empty if no path gives a valid scenario.
+    ///
+    /// @param mayShorten whether the arguments may be [short options][ShortOption]
     public static Optional<List<String>> arguments(Request request, String name, String value, boolean mayShorten) {
         Optional<Scenario> valid = request.read().scenario();
         if (valid.isEmpty()) {
@@ -63,7 +61,7 @@ public final class SettingGuess {
                         .toList());
     }
 
-    /** The refusal of a command in which {@code --set} has a bare name; empty if no whole path helps. */
+    /// The refusal of a command in which `--set` has a bare name; empty if no whole path helps.
     static Optional<UsageException> withWholePaths(Workspace workspace, Request request) {
         ImmutableList<String> words = workspace.inputs().arguments();
         for (Edit edit : request.edits()) {
@@ -79,10 +77,8 @@ public final class SettingGuess {
                 : Optional.of(workspace.refusal("--set needs the whole path of a value:", words));
     }
 
-    /**
-     * Where a name may belong, in larger groups first. A parameter changes in all groups that have it, because a client
-     * and its server must often agree on it.
-     */
+    /// Where a name may belong, in larger groups first. A parameter changes in all groups that have it, because a
+    /// client and its server must often agree on it.
     private static Stream<List<String>> candidates(Scenario scenario, String name) {
         List<String> parameters = scenario.groups().stream()
                 .filter(group -> !group.runsPrograms()

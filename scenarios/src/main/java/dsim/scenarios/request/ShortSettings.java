@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the values of a scenario that the short options set. Refuses options that are malformed or contradictory. */
+/// Finds the values of a scenario that the short options set. Refuses options that are malformed or contradictory.
 final class ShortSettings {
 
     private final Workspace workspace;
@@ -36,7 +36,7 @@ final class ShortSettings {
         this.faults = FaultPlan.faults(scenario).size();
     }
 
-    /** The settings of some short options. The request has all other edits of the command line. */
+    /// The settings of some short options. The request has all other edits of the command line.
     static List<Setting> of(Workspace workspace, Request request, List<Given> options) {
         if (options.isEmpty()) {
             return List.of();
@@ -67,9 +67,7 @@ final class ShortSettings {
         }
     }
 
-    /**
-     * The refusal has an example with the nodes that were given, or with a node of the scenario if those do not exist.
-     */
+    /// The refusal has an example with the nodes that were given, or with a node of the scenario if those do not exist.
     private UsageException malformed(ShortOption option, Given given, String path) {
         if (given.value().indexOf('@') < given.value().lastIndexOf('@')) {
             return new UsageException(given + ": give each time its own " + option.flag());
@@ -111,7 +109,7 @@ final class ShortSettings {
         return uncontradicted(given, option.path(group), ImmutableList.copyOf(counts));
     }
 
-    /** Other sizes on the command line do not change which group is meant. */
+    /// Other sizes on the command line do not change which group is meant.
     private String largestGroup(Given given) {
         List<Edit> others = request.edits().stream()
                 .filter(edit -> !edit.path().endsWith(".count"))
@@ -132,7 +130,7 @@ final class ShortSettings {
         return largest.getFirst();
     }
 
-    /** The command line with other values for an option. */
+    /// The command line with other values for an option.
     static String commandWith(Workspace workspace, Given given, List<String> values) {
         List<String> words = values.stream()
                 .flatMap(value -> Stream.of(given.option(), value))

@@ -13,12 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Lets the time limit of a lab follow its {@linkplain Places.Size size}, but never fall below the usual limit. */
+/// Lets the time limit of a lab follow its [size][Places.Size], but never fall below the usual limit.
 final class SizeLimit {
 
     private SizeLimit() {}
 
-    /** The edit that fits the limit to a new size; empty if the limit fits, or comes from the user's option or file. */
+    /// The edit that fits the limit to a new size; empty if the limit fits, or comes from the user's option or file.
     static Optional<Edit> of(Request request) {
         if (request.edits().isEmpty()
                 || RunLength.isSetByUser(request.allEdits())
@@ -38,14 +38,14 @@ final class SizeLimit {
         return Optional.empty();
     }
 
-    /** The time for the last size that some edits set. */
+    /// The time for the last size that some edits set.
     private static Optional<Duration> neededTime(List<Edit> edits, Input input, Places.Size size) {
         String suffix = ".params." + input.option().substring("--".length());
         return Streams.findLast(edits.stream().filter(edit -> edit.path().endsWith(suffix)))
                 .map(edit -> size.timeFor(ValueTypes.SIZE.parse(edit.text())));
     }
 
-    /** A saved run keeps the time that it has got for its faults, but not the time for its earlier size. */
+    /// A saved run keeps the time that it has got for its faults, but not the time for its earlier size.
     private static Optional<Edit> fitted(Request request, Input input, Places.Size size, Duration needed) {
         List<String> ends = Splitter.on("..")
                 .trimResults()

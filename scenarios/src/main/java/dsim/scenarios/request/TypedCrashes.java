@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The values of {@code --crash} in the textbook's exercise. {@link CoordinatorCrash} states the rules. */
+/// The values of `--crash` in the textbook's exercise. [CoordinatorCrash] states the rules.
 final class TypedCrashes {
 
     private static final String LEADER = "leader";
@@ -24,22 +24,20 @@ final class TypedCrashes {
     private final FaultSchedule.Entry labsCrash;
     private final PlannedAction election;
 
-    /** The word by which the lab's crash names the coordinator. */
+    /// The word by which the lab's crash names the coordinator.
     private final String labsTarget;
 
     private final String coordinator;
     private final boolean hasProbes;
     private final boolean hasRestart;
 
-    /** Whether another process may lead by the time of the second crash, after a probe or a restart. */
+    /// Whether another process may lead by the time of the second crash, after a probe or a restart.
     private final boolean mayHaveSuccessor;
 
-    /**
-     * Compares the crashes of a request with the lab's plan.
-     *
-     * @param planned has the lab's crash as its first fault
-     * @param listedCoordinator the coordinator among the processes of {@code --ids}
-     */
+    /// Compares the crashes of a request with the lab's plan.
+    ///
+    /// @param planned has the lab's crash as its first fault
+    /// @param listedCoordinator the coordinator among the processes of `--ids`
     TypedCrashes(Request request, Scenario planned, Optional<String> listedCoordinator) {
         Tree.Mapping tree = request.tree();
         this.planned = planned;
@@ -63,7 +61,7 @@ final class TypedCrashes {
         return crashes.stream().anyMatch(crash -> makesLabsCrashIdle(crash) || isMadeIdle(crash));
     }
 
-    /** Nobody leads yet at 0 s. A restart at the time of the lab's crash comes after that crash. */
+    /// Nobody leads yet at 0 s. A restart at the time of the lab's crash comes after that crash.
     private boolean makesLabsCrashIdle(ShortFault crash) {
         return Range.open(Duration.ZERO, labsCrash.at()).contains(FaultPlan.begin(crash))
                 && (crash.nodes().contains(coordinator) || crash.nodes().contains(LEADER))
@@ -82,7 +80,7 @@ final class TypedCrashes {
         return word.equals(LEADER) ? !mayHaveSuccessor : word.equals(coordinator);
     }
 
-    /** The process that has to start the election, unless the user has chosen a starter. */
+    /// The process that has to start the election, unless the user has chosen a starter.
     Address starter() {
         Address usual = election.nodes().getFirst();
         boolean isGone =

@@ -8,15 +8,15 @@ import dsim.scenarios.model.Scenario;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Lets a lab with a fixed end last until its clients are done, if the user has given them a longer timeout. */
+/// Lets a lab with a fixed end last until its clients are done, if the user has given them a longer timeout.
 final class WaitingClients {
 
-    /** A longer timeout stands for "never", and its end might not fit into the simulator's clock. */
+    /// A longer timeout stands for "never", and its end might not fit into the simulator's clock.
     private static final Duration END_MAX = Duration.ofDays(365);
 
     private WaitingClients() {}
 
-    /** The edit that moves the end; empty if the end is late enough, or comes from the user's option or file. */
+    /// The edit that moves the end; empty if the end is late enough, or comes from the user's option or file.
     static Optional<Edit> laterEnd(Request request) {
         if (request.edits().stream().noneMatch(edit -> Timeout.isName(edit.path()))
                 || RunLength.isSetByUser(request.allEdits())
@@ -44,7 +44,7 @@ final class WaitingClients {
                 .map(_ -> RunLength.endAt(needed));
     }
 
-    /** At worst, the last node of a group waits for each of its timeouts in turn. */
+    /// At worst, the last node of a group waits for each of its timeouts in turn.
     private static Duration doneBy(Group group) {
         Duration lastStart = group.startTimes().reduce(Duration.ZERO, Comparators::max);
         return Timeout.of(group).stream().map(Timeout::length).reduce(lastStart, Duration::plus);

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reports the causes of a failed or vacuous run. Each sentence states the result of a run that was made. */
+/// Reports the causes of a failed or vacuous run. Each sentence states the result of a run that was made.
 record CauseReport(RunResult result, Causes causes) {
 
     private static final int OTHERS_MAX = 3;
@@ -58,10 +58,8 @@ record CauseReport(RunResult result, Causes causes) {
                 enough(enough), condition, causes.others().isEmpty() ? difference() : without(others()), assumption());
     }
 
-    /**
-     * An algorithm may survive many faults of a kind without promising it, so the sentence speaks only of its
-     * guarantee.
-     */
+    /// An algorithm may survive many faults of a kind without promising it, so the sentence speaks only of its
+    /// guarantee.
     private String assumption() {
         return causes.brokenAssumption()
                 .map(broken -> "The algorithm " + broken.algorithm() + " guarantees this check only if "
@@ -147,7 +145,7 @@ record CauseReport(RunResult result, Causes causes) {
         return reason + " The run had " + WordList.of(names) + ".";
     }
 
-    /** Names the other suspects, or counts them if they are many. */
+    /// Names the other suspects, or counts them if they are many.
     private String others() {
         List<Disturbance> others = causes.others();
         if (others.size() <= OTHERS_MAX) {
@@ -166,7 +164,7 @@ record CauseReport(RunResult result, Causes causes) {
         return cause == Noise.LOSS ? "the random loss" : "the random duplication";
     }
 
-    /** The fields {@code causes} and {@code brokenAssumptions} of the JSON. */
+    /// The fields `causes` and `brokenAssumptions` of the JSON.
     Section fields() {
         Map<String, ?> fields = ImmutableMap.of(
                 "check", causes.check().map(Verdict::name),

@@ -14,10 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Keeps the last line that each program has printed. Without checks, a short report shows nothing else of their
- * results.
- */
+/// Keeps the last line that each program has printed. Without checks, a short report shows nothing else of their
+/// results.
 final class LastLines implements StateSink {
 
     private static final int NODES_MAX = 12;
@@ -37,10 +35,8 @@ final class LastLines implements StateSink {
         return Optional.ofNullable(lines.get(node));
     }
 
-    /**
-     * The sections for the report, with the nodes in the order of the scenario; none if no program has printed
-     * anything.
-     */
+    /// The sections for the report, with the nodes in the order of the scenario; none if no program has printed
+    /// anything.
     ImmutableList<Section> sections(Scenario scenario) {
         Section facts = new Facts(
                 "lastLines",

@@ -20,19 +20,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Names the timeouts that expire while a request or its answer is still on its way.
- *
- * <p>A <em>step</em> is what an actor does with one input. The requests of a timer are the messages of the step that
- * sets it. An answer is the first message back to the sender, in the step that receives a request or after a timer of
- * that step. A timer is a timeout if it has the length of a {@link Timeout} parameter.
- */
+/// Names the timeouts that expire while a request or its answer is still on its way.
+///
+/// A _step_ is what an actor does with one input. The requests of a timer are the messages of the step that sets it. An
+/// answer is the first message back to the sender, in the step that receives a request or after a timer of that step. A
+/// timer is a timeout if it has the length of a [Timeout] parameter.
 final class LateAnswers implements TraceSink {
 
-    /** Only the beginning of a long run is examined, which bounds the time and the memory. */
+    /// Only the beginning of a long run is examined, which bounds the time and the memory.
     private static final long EVENTS_MAX = 100_000;
 
-    /** A step that asks n nodes, with a timer for each, would cause n² examinations of requests. */
+    /// A step that asks n nodes, with a timer for each, would cause n² examinations of requests.
     private static final long EXAMINATIONS_MAX = 100_000;
 
     private static final int NAMED_MAX = 2;
@@ -60,7 +58,7 @@ final class LateAnswers implements TraceSink {
     private record Wait(
             long sinceNanos, List<Sent> requests, @Nullable Sent received) {}
 
-    /** A timeout has expired while {@code travelling}, which is the request or an answer to it, was on its way. */
+    /// A timeout has expired while `travelling`, which is the request or an answer to it, was on its way.
     private record Expiry(Timeout timeout, Sent request, Sent travelling) {
 
         String sentence() {
@@ -80,7 +78,7 @@ final class LateAnswers implements TraceSink {
     private List<Sent> sentInStep = new ArrayList<>();
     private @Nullable Sent receivedInStep;
 
-    /** TCP holds messages back during a cut and long after it, which is not the fault of a timeout. */
+    /// TCP holds messages back during a cut and long after it, which is not the fault of a timeout.
     private boolean hasBeenCut;
 
     private long examinations;
@@ -126,7 +124,7 @@ final class LateAnswers implements TraceSink {
         }
     }
 
-    /** A longer timeout would not have saved a lost message, unless it was lost because its connection was closed. */
+    /// A longer timeout would not have saved a lost message, unless it was lost because its connection was closed.
     @Override
     public void onLostWithConnection(TraceEvent drop) {
         Sent message = endJourney(drop);
@@ -181,10 +179,8 @@ final class LateAnswers implements TraceSink {
         }
     }
 
-    /**
-     * A timer that was never set announces an open connection. The timers without requests have waited for the messages
-     * of this step.
-     */
+    /// A timer that was never set announces an open connection. The timers without requests have waited for the
+    /// messages of this step.
     private void onConnected(Map<Object, Wait> ofNode) {
         examinations += ofNode.size();
         for (Map.Entry<Object, Wait> timer : ofNode.entrySet()) {
@@ -195,12 +191,12 @@ final class LateAnswers implements TraceSink {
         }
     }
 
-    /** The waits of a node, by their timers. */
+    /// The waits of a node, by their timers.
     private Map<Object, Wait> waitsOf(String node) {
         return waits.computeIfAbsent(node, _ -> new HashMap<>());
     }
 
-    /** A sentence about the first such expiry of each timeout. */
+    /// A sentence about the first such expiry of each timeout.
     Answer answer() {
         Set<Timeout> named = new HashSet<>();
         return Emphasis.OBSTACLE.of(expiries.stream()

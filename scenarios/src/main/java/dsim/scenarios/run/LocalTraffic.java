@@ -11,7 +11,7 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.Optional;
 
-/** Notices that all messages of a run stay within their nodes, where neither the network nor its faults reach them. */
+/// Notices that all messages of a run stay within their nodes, where neither the network nor its faults reach them.
 final class LocalTraffic implements TraceSink {
 
     private static final ImmutableSet<TraceEvent.Kind> KINDS =

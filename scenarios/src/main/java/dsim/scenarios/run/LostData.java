@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Summarizes the data that the power losses of a run have taken from its programs. */
+/// Summarizes the data that the power losses of a run have taken from its programs.
 final class LostData {
 
     private static final int LISTED_MAX = 3;
@@ -30,7 +30,7 @@ final class LostData {
         }
     }
 
-    /** The summary; empty if no program has lost power. */
+    /// The summary; empty if no program has lost power.
     Optional<Section> section() {
         if (!hasPowerLoss) {
             return Optional.empty();

@@ -8,15 +8,13 @@ import dsim.check.Measurement;
 import dsim.check.Metric;
 import java.util.OptionalDouble;
 
-/**
- * The value of a metric.
- *
- * @param unit the unit of {@code value}
- * @param samples the number of samples; 0 if there is no value
- * @param value the single value, if the metric has one
- * @param isParted whether the metric has several named values
- * @param parts the named values in a fixed order
- */
+/// The value of a metric.
+///
+/// @param unit the unit of `value`
+/// @param samples the number of samples; 0 if there is no value
+/// @param value the single value, if the metric has one
+/// @param isParted whether the metric has several named values
+/// @param parts the named values in a fixed order
 public record Measured(
         MetricDefinition.Unit unit,
         long samples,
@@ -24,7 +22,7 @@ public record Measured(
         boolean isParted,
         ImmutableMap<String, Double> parts) {
 
-    /** Whether the parts are the points of a curve: their names are x values such as {@code 0.25}. */
+    /// Whether the parts are the points of a curve: their names are x values such as `0.25`.
     public boolean isCurve() {
         return !parts.isEmpty() && Iterables.all(parts.keySet(), part -> Doubles.tryParse(part) != null);
     }
@@ -45,10 +43,8 @@ public record Measured(
         return new Measured(unit, now.samples(), now.value(), now.isParted(), now.parts());
     }
 
-    /**
-     * This metric under its name. A metric that is not {@link #isParted} is a plain number in JSON, so any parts of it
-     * become metrics of their own, such as {@code distribution.time.peer}. A part that is NaN has no value.
-     */
+    /// This metric under its name. A metric that is not [#isParted] is a plain number in JSON, so any parts of it
+    /// become metrics of their own, such as `distribution.time.peer`. A part that is NaN has no value.
     ImmutableMap<String, Measured> byName(String name) {
         if (isParted || parts.isEmpty()) {
             return ImmutableMap.of(name, this);

@@ -6,16 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A change of the nodes that hold a role.
- *
- * @param atNanos the virtual time of the change
- * @param role the name of the role, such as {@code leader}
- * @param holders the new holders, in the order in which they acquired the role
- */
+/// A change of the nodes that hold a role.
+///
+/// @param atNanos the virtual time of the change
+/// @param role the name of the role, such as `leader`
+/// @param holders the new holders, in the order in which they acquired the role
 public record RoleChange(long atNanos, String role, ImmutableList<Address> holders) {
 
-    /** The periods in which nodes held a role, sorted by end; open periods are last. */
+    /// The periods in which nodes held a role, sorted by end; open periods are last.
     public static ImmutableList<NodeSpan> spans(List<RoleChange> changes) {
         ImmutableList.Builder<NodeSpan> spans = ImmutableList.builder();
         Map<String, Map<Address, Long>> holding = new LinkedHashMap<>();

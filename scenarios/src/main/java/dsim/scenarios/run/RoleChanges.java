@@ -10,10 +10,8 @@ import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Records the holders of a role over time. The changes of one instant count as one, unless a fault hits a node just
- * after it has taken the role. Must be called after the role tracker.
- */
+/// Records the holders of a role over time. The changes of one instant count as one, unless a fault hits a node just
+/// after it has taken the role. Must be called after the role tracker.
 final class RoleChanges implements TraceSink {
 
     private final String role;
@@ -21,10 +19,10 @@ final class RoleChanges implements TraceSink {
     private final boolean isLive;
     private final List<RoleChange> changes = new ArrayList<>();
 
-    /** The holders after the last event. */
+    /// The holders after the last event.
     private ImmutableList<Address> holders = ImmutableList.of();
 
-    /** Whether the last change came from the step of a node, and not from a fault. */
+    /// Whether the last change came from the step of a node, and not from a fault.
     private boolean wasObserved;
 
     RoleChanges(String role, RoleTracker tracker, boolean isLive) {

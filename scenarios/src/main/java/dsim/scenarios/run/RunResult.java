@@ -19,32 +19,30 @@ import dsim.trace.Digest;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The result of a simulated or live run that has ended.
- *
- * <p>Only dsim creates a result, so the record may gain components.
- *
- * @param scenario the scenario
- * @param outcome passed, failed or vacuous
- * @param digest the digest of all events, as 32 hexadecimal digits
- * @param marks the checkpoints of the digest, to locate the first difference from another run
- * @param virtualNanos the virtual time at the end
- * @param verdicts the results of the expectations in the order of the scenario, then the verdict on an exception or
- *     exceeded limit
- * @param ledger the effects of each fault
- * @param metrics the metrics by name
- * @param roles the changes of roles over time
- * @param sections the sections that the algorithms add to the report
- * @param theory the theoretical results that apply to the run, one sentence each
- * @param warnings the limitations of the result, one sentence each
- * @param thrown the exception of an actor that ended the run
- * @param ending how the run has ended
- * @param plannedFaults the number of faults that the scenario lists; the later faults were drawn from the seed
- * @param finishedElection the election of the programs, if they have all exited in agreement
- * @param duties the duties that the checkers of programs have judged
- * @param causes the causes of a failed or vacuous run, if dsim has searched for them
- * @param trail the events that led to the first failure; empty if the run has not failed, or was not explained
- */
+/// The result of a simulated or live run that has ended.
+///
+/// Only dsim creates a result, so the record may gain components.
+///
+/// @param scenario the scenario
+/// @param outcome passed, failed or vacuous
+/// @param digest the digest of all events, as 32 hexadecimal digits
+/// @param marks the checkpoints of the digest, to locate the first difference from another run
+/// @param virtualNanos the virtual time at the end
+/// @param verdicts the results of the expectations in the order of the scenario, then the verdict on an exception or
+///     exceeded limit
+/// @param ledger the effects of each fault
+/// @param metrics the metrics by name
+/// @param roles the changes of roles over time
+/// @param sections the sections that the algorithms add to the report
+/// @param theory the theoretical results that apply to the run, one sentence each
+/// @param warnings the limitations of the result, one sentence each
+/// @param thrown the exception of an actor that ended the run
+/// @param ending how the run has ended
+/// @param plannedFaults the number of faults that the scenario lists; the later faults were drawn from the seed
+/// @param finishedElection the election of the programs, if they have all exited in agreement
+/// @param duties the duties that the checkers of programs have judged
+/// @param causes the causes of a failed or vacuous run, if dsim has searched for them
+/// @param trail the events that led to the first failure; empty if the run has not failed, or was not explained
 public record RunResult(
         Scenario scenario,
         Status outcome,
@@ -66,39 +64,37 @@ public record RunResult(
         Optional<Causes> causes,
         ImmutableList<Trail.Row> trail) {
 
-    /** The number of client requests with an outcome. */
+    /// The number of client requests with an outcome.
     public long requests(ClientRequest.Outcome withOutcome) {
         Measured count = metrics.get(RunMetrics.nameOf(withOutcome));
         return count == null ? 0 : (long) count.value().orElse(0);
     }
 
-    /** The number of events in the digest, which is also the number of events in the log. */
+    /// The number of events in the digest, which is also the number of events in the log.
     public long events() {
         return marks.events();
     }
 
-    /** Whether a longer run might give a check of the scenario another verdict. Internal: may change in any release. */
+    /// Whether a longer run might give a check of the scenario another verdict. Internal: may change in any release.
     public boolean mayChangeLater(Verdict verdict) {
         int position = verdicts.indexOf(verdict);
         return position < scenario.claims().size()
                 && Ending.mayChangeLater(scenario.claims().get(position), verdict, virtualNanos);
     }
 
-    /** Whether Ctrl-C or a listener has stopped the run. */
+    /// Whether Ctrl-C or a listener has stopped the run.
     public boolean isInterrupted() {
         return ending == Ending.INTERRUPTED;
     }
 
-    /** Returns this result; empty if the run was interrupted. */
+    /// Returns this result; empty if the run was interrupted.
     public Optional<RunResult> unlessInterrupted() {
         return isInterrupted() ? Optional.empty() : Optional.of(this);
     }
 
-    /**
-     * Returns the metrics of a run that has reached its end.
-     *
-     * @throws IllegalStateException if an exception, a limit or a listener has ended the run early
-     */
+    /// Returns the metrics of a run that has reached its end.
+    ///
+    /// @throws IllegalStateException if an exception, a limit or a listener has ended the run early
     public ImmutableSortedMap<String, Measured> finalMetrics() {
         if (!ending.hasFinalState()) {
             throw new IllegalStateException(verdicts.getLast().explanation(), thrown.orElse(null));
@@ -106,7 +102,7 @@ public record RunResult(
         return metrics;
     }
 
-    /** This result with another outcome and other verdicts. Internal: may change in any release. */
+    /// This result with another outcome and other verdicts. Internal: may change in any release.
     public RunResult withVerdicts(Status newOutcome, Iterable<Verdict> newVerdicts) {
         Copy copy = new Copy(this);
         copy.outcome = newOutcome;
@@ -114,22 +110,20 @@ public record RunResult(
         return copy.build();
     }
 
-    /** This result as a vacuous one, with further verdicts that say why. */
+    /// This result as a vacuous one, with further verdicts that say why.
     RunResult vacuous(Verdict... reasons) {
         return withVerdicts(Status.VACUOUS, Iterables.concat(verdicts, ImmutableList.copyOf(reasons)));
     }
 
-    /**
-     * This result with the drawn faults counted as planned, so that its story lists all faults. Internal: may change in
-     * any release.
-     */
+    /// This result with the drawn faults counted as planned, so that its story lists all faults. Internal: may change
+    /// in any release.
     public RunResult withAllFaultsPlanned() {
         Copy copy = new Copy(this);
         copy.plannedFaults = ledger.lines().size();
         return copy.build();
     }
 
-    /** This result with the metrics, warnings and duties that are known once all programs have ended. */
+    /// This result with the metrics, warnings and duties that are known once all programs have ended.
     RunResult withFindings(
             ImmutableSortedMap<String, Measured> allMetrics, List<String> allWarnings, List<Duty> judged) {
         Copy copy = new Copy(this);
@@ -139,7 +133,7 @@ public record RunResult(
         return copy.build();
     }
 
-    /** This result with its causes and its trail. The sections that show them come before all other sections. */
+    /// This result with its causes and its trail. The sections that show them come before all other sections.
     RunResult withExplanation(Optional<Causes> found, List<Trail.Row> rows, List<Section> first) {
         Copy copy = new Copy(this);
         copy.causes = found;
@@ -148,14 +142,14 @@ public record RunResult(
         return copy.build();
     }
 
-    /** This result with more sections after its own. */
+    /// This result with more sections after its own.
     RunResult withLast(List<? extends Section> last) {
         Copy copy = new Copy(this);
         copy.sections = ImmutableList.copyOf(Iterables.concat(sections, last));
         return copy.build();
     }
 
-    /** The components that later steps of a run may replace. */
+    /// The components that later steps of a run may replace.
     private static final class Copy {
 
         private final RunResult original;

@@ -13,10 +13,10 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Advances a simulation until the scenario's key {@code stop} says that the run is over, or something aborts it. */
+/// Advances a simulation until the scenario's key `stop` says that the run is over, or something aborts it.
 final class SimulationDriver {
 
-    /** How often a run that stops at a failure looks for one. */
+    /// How often a run that stops at a failure looks for one.
     private static final int LOOKS = 50;
 
     private final Scenario scenario;
@@ -30,10 +30,8 @@ final class SimulationDriver {
         this.stopsAtFailure = stopsAtFailure;
     }
 
-    /**
-     * Runs the simulation, and lets the evaluator judge it. An actor's exception, a limit or an interruption ends the
-     * run early, and becomes one more failed check.
-     */
+    /// Runs the simulation, and lets the evaluator judge it. An actor's exception, a limit or an interruption ends the
+    /// run early, and becomes one more failed check.
     RunResult runToEnd(Simulation simulation, int plannedFaults) {
         evaluator.follow(simulation::faultReport);
         Ending ending;
@@ -60,7 +58,7 @@ final class SimulationDriver {
         return Abort.of(check, at.toNanos(), TraceEvent.noNode(), String.valueOf(cause.getMessage()));
     }
 
-    /** Whether the run has reached its latest end while the nodes were still making progress. */
+    /// Whether the run has reached its latest end while the nodes were still making progress.
     boolean needsMoreTime() {
         return needsMoreTime;
     }
@@ -80,10 +78,8 @@ final class SimulationDriver {
         return Ending.at(simulation.elapsed(), scenario.stop(), isIdle);
     }
 
-    /**
-     * Runs for one period, and for further periods while the scenario allows them and its task is not done. Returns
-     * whether no event is pending at the end.
-     */
+    /// Runs for one period, and for further periods while the scenario allows them and its task is not done. Returns
+    /// whether no event is pending at the end.
     private boolean runUntilDone(Simulation simulation, Duration period) {
         Duration latest = scenario.stop().latest().orElse(period);
         Duration lastTenth = latest.minus(latest.dividedBy(10));

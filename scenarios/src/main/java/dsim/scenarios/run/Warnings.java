@@ -10,7 +10,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.check.ProgramOverlay;
 import java.util.List;
 
-/** Finds limitations of a result, such as checks that were never evaluated. */
+/// Finds limitations of a result, such as checks that were never evaluated.
 public final class Warnings {
 
     private Warnings() {}

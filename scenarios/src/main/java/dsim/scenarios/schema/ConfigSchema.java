@@ -22,11 +22,9 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * The parameters that a configuration record declares with {@link Param}. Creates the record from their values.
- *
- * @param <C> the type of the record
- */
+/// The parameters that a configuration record declares with [Param]. Creates the record from their values.
+///
+/// @param <C> the type of the record
 public final class ConfigSchema<C extends Record> {
 
     private static final ClassValue<ConfigSchema<?>> KNOWN = new ClassValue<>() {
@@ -43,13 +41,13 @@ public final class ConfigSchema<C extends Record> {
     private final ImmutableMap<String, String> limits;
     private final ImmutableMap<String, Integer> switches;
 
-    /** A component: a parameter, the switch of a correction, or a nested record of parameters. */
+    /// A component: a parameter, the switch of a correction, or a nested record of parameters.
     private sealed interface Part {
 
-        /** The value of the component. */
+        /// The value of the component.
         Object valueIn(Values values);
 
-        /** A parameter. */
+        /// A parameter.
         record Single(Parameter<?> parameter, Param declaration, Class<?> type, Type generic, boolean isSetByDsim)
                 implements Part {
             @Override
@@ -58,7 +56,7 @@ public final class ConfigSchema<C extends Record> {
             }
         }
 
-        /** The switch of a correction that is no parameter. Only the definitions of earlier runs contain its key. */
+        /// The switch of a correction that is no parameter. Only the definitions of earlier runs contain its key.
         record Switch(Parameter<Boolean> key) implements Part {
             @Override
             public Object valueIn(Values values) {
@@ -66,7 +64,7 @@ public final class ConfigSchema<C extends Record> {
             }
         }
 
-        /** A record of parameters at the same level. */
+        /// A record of parameters at the same level.
         record Nested(ConfigSchema<?> record) implements Part {
             @Override
             public Object valueIn(Values values) {
@@ -114,13 +112,13 @@ public final class ConfigSchema<C extends Record> {
         return switches.buildOrThrow();
     }
 
-    /** Whether a component is a record of further parameters. */
+    /// Whether a component is a record of further parameters.
     public static boolean isNested(RecordComponent component) {
         return component.getAnnotation(Param.class) == null
                 && component.getType().isRecord();
     }
 
-    /** The parameters whose value is a table that a file can provide, with their readers. */
+    /// The parameters whose value is a table that a file can provide, with their readers.
     public ImmutableMap<Parameter<?>, TableReader> tables() {
         ImmutableMap.Builder<Parameter<?>, TableReader> tables = ImmutableMap.builder();
         for (Part part : parts) {
@@ -152,11 +150,9 @@ public final class ConfigSchema<C extends Record> {
         return min.equals("1ns") ? "more than 0s" : "at least " + min;
     }
 
-    /**
-     * The parameters of a record.
-     *
-     * @throws IllegalArgumentException if a component has an unsupported type or an invalid default
-     */
+    /// The parameters of a record.
+    ///
+    /// @throws IllegalArgumentException if a component has an unsupported type or an invalid default
     @SuppressWarnings("unchecked") // a schema is that of its class
     public static <C extends Record> ConfigSchema<C> of(Class<C> type) {
         return (ConfigSchema<C>) KNOWN.get(type);
@@ -210,17 +206,17 @@ public final class ConfigSchema<C extends Record> {
                 declaration.value());
     }
 
-    /** The parameters, in the order of the components. */
+    /// The parameters, in the order of the components.
     public ImmutableList<Parameter<?>> parameters() {
         return parameters;
     }
 
-    /** The revision of each {@linkplain Corrects switch of a correction}, by the switch's key. */
+    /// The revision of each [switch of a correction][Corrects], by the switch's key.
     public ImmutableMap<String, Integer> switches() {
         return switches;
     }
 
-    /** The keys to read from a mapping: all parameters, and the further switches that the mapping contains. */
+    /// The keys to read from a mapping: all parameters, and the further switches that the mapping contains.
     public Parameters keysOf(Tree.Mapping mapping) {
         Parameters declared = new Parameters(parameters);
         return declared.and(switches.keySet().stream()
@@ -230,7 +226,7 @@ public final class ConfigSchema<C extends Record> {
                 .toList());
     }
 
-    /** The parameters that are not {@linkplain SetByDsim set by dsim}. */
+    /// The parameters that are not [set by dsim][SetByDsim].
     public ImmutableList<Parameter<?>> setByUsers() {
         ImmutableList.Builder<Parameter<?>> setByUsers = ImmutableList.builder();
         for (Part part : parts) {
@@ -243,21 +239,19 @@ public final class ConfigSchema<C extends Record> {
         return setByUsers.build();
     }
 
-    /** The minimum and maximum of a parameter, such as {@code at least 1ms}; empty if it has none. */
+    /// The minimum and maximum of a parameter, such as `at least 1ms`; empty if it has none.
     public String limits(Parameter<?> parameter) {
         return limits.getOrDefault(parameter.name(), "");
     }
 
-    /** The parameters that must be equal in all groups that run the algorithm. */
+    /// The parameters that must be equal in all groups that run the algorithm.
     public ImmutableList<Parameter<?>> shared() {
         return shared;
     }
 
-    /**
-     * Creates the record.
-     *
-     * @throws IllegalArgumentException if the record rejects the values
-     */
+    /// Creates the record.
+    ///
+    /// @throws IllegalArgumentException if the record rejects the values
     public C make(Values values) {
         return create(
                 constructor, parts.stream().map(part -> part.valueIn(values)).toArray());
@@ -349,7 +343,7 @@ public final class ConfigSchema<C extends Record> {
         return ValueTypes.range((Scalar) end);
     }
 
-    /** The type of a class that parses its own values. */
+    /// The type of a class that parses its own values.
     private static Scalar<Object> parsed(Class<?> type) {
         try {
             Method parse = type.getMethod("parse", String.class);
@@ -382,7 +376,7 @@ public final class ConfigSchema<C extends Record> {
         }
     }
 
-    /** The class of a type, without its type arguments. */
+    /// The class of a type, without its type arguments.
     public static Class<?> rawType(Type type) {
         return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
     }

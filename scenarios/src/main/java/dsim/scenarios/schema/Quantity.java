@@ -15,14 +15,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A physical quantity, written as a number with a unit and stored as an integer multiple of the smallest unit. */
+/// A physical quantity, written as a number with a unit and stored as an integer multiple of the smallest unit.
 public final class Quantity {
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]+(?:\\.[0-9]+)?");
     private static final Pattern LOOSELY = Pattern.compile("([-+]?)([0-9]*[.,]?[0-9]+)( *)(\\D*)");
     private static final Pattern SEVERAL = Pattern.compile("([0-9]+)([a-z]+)");
 
-    /** Splits a table of units. Commas separate its entries, and a space separates a name from its value. */
+    /// Splits a table of units. Commas separate its entries, and a space separates a name from its value.
     private static final Splitter.MapSplitter TABLE = Splitter.on(',')
             .trimResults()
             .omitEmptyStrings()
@@ -70,14 +70,12 @@ public final class Quantity {
     private final String most;
     private final LongFunction<String> text;
 
-    /**
-     * Creates a quantity.
-     *
-     * @param units the units as multiples of the smallest one, which need not be included
-     * @param usual the unit to suggest if none is given
-     * @param aliases common misspellings, with the units to suggest
-     * @param most the approximate maximum that fits into 64 bits
-     */
+    /// Creates a quantity.
+    ///
+    /// @param units the units as multiples of the smallest one, which need not be included
+    /// @param usual the unit to suggest if none is given
+    /// @param aliases common misspellings, with the units to suggest
+    /// @param most the approximate maximum that fits into 64 bits
     private Quantity(
             String noun,
             String example,
@@ -109,26 +107,24 @@ public final class Quantity {
                 Units::duration);
     }
 
-    /** The name with its article and an example. */
+    /// The name with its article and an example.
     String name() {
         return noun + " such as " + example;
     }
 
-    /** The syntax as a regular expression. */
+    /// The syntax as a regular expression.
     String pattern(boolean mayBeNegative) {
         return (mayBeNegative ? "[-+]?" : "") + "[0-9]+(\\.[0-9]+)?(" + String.join("|", units.keySet()) + ")";
     }
 
-    /** Formats an amount. {@link #parse} restores it. */
+    /// Formats an amount. [#parse] restores it.
     public String text(long amount) {
         return text.apply(amount);
     }
 
-    /**
-     * Parses an amount. It may begin with the true minus sign, which reports print.
-     *
-     * @throws IllegalArgumentException if the text is invalid; the message has a suggestion
-     */
+    /// Parses an amount. It may begin with the true minus sign, which reports print.
+    ///
+    /// @throws IllegalArgumentException if the text is invalid; the message has a suggestion
     long parse(String given, boolean mayBeNegative) {
         String written = given.startsWith("−") ? "-" + given.substring(1) : given;
         Optional<BigDecimal> amount = exactly(written);
@@ -201,7 +197,7 @@ public final class Quantity {
         return otherCase.isEmpty() && aliasOfLower != null ? aliasOfLower : otherCase;
     }
 
-    /** The suggestion for a sum such as {@code 1h30min}. */
+    /// The suggestion for a sum such as `1h30min`.
     private Optional<String> sum(String written) {
         List<BigDecimal> parts = new ArrayList<>();
         Matcher part = SEVERAL.matcher(written);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses ranges such as {@code 5ms..20ms}. */
+/// Parses ranges such as `5ms..20ms`.
 final class RangeSyntax {
 
     private static final String DOTS = "..";
@@ -18,11 +18,9 @@ final class RangeSyntax {
 
     private RangeSyntax() {}
 
-    /**
-     * Parses a range. A single value is a range of one value.
-     *
-     * @throws IllegalArgumentException if the text is invalid; the message has a suggestion
-     */
+    /// Parses a range. A single value is a range of one value.
+    ///
+    /// @throws IllegalArgumentException if the text is invalid; the message has a suggestion
     static <T extends Comparable<T>> Range<T> parse(Scalar<T> kind, String text) {
         int dots = text.indexOf(DOTS);
         if (dots < 0) {
@@ -49,7 +47,7 @@ final class RangeSyntax {
         return new Range<>(least, most);
     }
 
-    /** Returns one end of a range. If that end has no unit, it gets the unit of the other end. */
+    /// Returns one end of a range. If that end has no unit, it gets the unit of the other end.
     private static String withUnitOf(String end, String other) {
         Matcher unit = UNIT.matcher(end);
         return unit.matches() && BARE.matcher(other).matches() ? other + unit.group(1) : other;
@@ -74,7 +72,7 @@ final class RangeSyntax {
         }
     }
 
-    /** The JSON Schema: a single value, or a text with two. */
+    /// The JSON Schema: a single value, or a text with two.
     static ImmutableMap<String, Object> schema(Scalar<?> kind) {
         return Json.anyOf(kind.schema(), Json.text(".+\\.\\..+"));
     }

@@ -28,10 +28,10 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Resolves the names in a scenario. All groups are declared before anything else is resolved. */
+/// Resolves the names in a scenario. All groups are declared before anything else is resolved.
 public final class Scope {
 
-    /** The name that refers to all nodes. */
+    /// The name that refers to all nodes.
     public static final String ALL = "all";
 
     private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,8}");
@@ -50,12 +50,10 @@ public final class Scope {
     private boolean mayGoOn;
     private Duration roundTrip = Duration.ZERO;
 
-    /**
-     * A group, which may be partly invalid.
-     *
-     * @param count as in {@link Group}
-     * @param memoized the nodes, computed on demand; empty if the count is unknown
-     */
+    /// A group, which may be partly invalid.
+    ///
+    /// @param count as in [Group]
+    /// @param memoized the nodes, computed on demand; empty if the count is unknown
     private record DeclaredGroup(
             String name,
             Optional<OptionalInt> count,
@@ -80,7 +78,7 @@ public final class Scope {
                                     && !without.contains(numberOf(node).getAsInt()));
         }
 
-        /** The number in the name of a node, from 1; empty if the name does not belong to this group. */
+        /// The number in the name of a node, from 1; empty if the name does not belong to this group.
         OptionalInt numberOf(String node) {
             String number = node.startsWith(name) ? node.substring(name.length()) : "";
             return NUMBER.matcher(number).matches() ? OptionalInt.of(Integer.parseInt(number)) : OptionalInt.empty();
@@ -98,40 +96,38 @@ public final class Scope {
         }
     }
 
-    /**
-     * Creates an empty scope.
-     *
-     * @param files the files that the scenario can refer to
-     * @param endpoints the known real addresses of nodes; present for live runs
-     */
+    /// Creates an empty scope.
+    ///
+    /// @param files the files that the scenario can refer to
+    /// @param endpoints the known real addresses of nodes; present for live runs
     public Scope(Diagnostics diagnostics, ResourceLoader files, Optional<ImmutableMap<Address, Address>> endpoints) {
         this.diagnostics = diagnostics;
         this.files = files;
         this.endpoints = endpoints;
     }
 
-    /** The scope for options of live commands, where nodes are given as {@code HOST:PORT}. */
+    /// The scope for options of live commands, where nodes are given as `HOST:PORT`.
     public static Scope ofCommandLine(Diagnostics diagnostics) {
         return new Scope(diagnostics, ResourceLoader.empty(), Optional.of(ImmutableMap.of()));
     }
 
-    /** Reports an error and returns an empty value. */
+    /// Reports an error and returns an empty value.
     public <T> Optional<T> refuse(SourceRange place, String sentence) {
         diagnostics.problem(place, sentence);
         return Optional.empty();
     }
 
-    /** The receiver of errors. */
+    /// The receiver of errors.
     public Diagnostics diagnostics() {
         return diagnostics;
     }
 
-    /** The files that the scenario can refer to. */
+    /// The files that the scenario can refer to.
     public ResourceLoader files() {
         return files;
     }
 
-    /** Whether nodes can send to other programs. */
+    /// Whether nodes can send to other programs.
     public boolean isLive() {
         return endpoints.isPresent();
     }
@@ -140,17 +136,17 @@ public final class Scope {
         return endpoints.flatMap(known -> Optional.ofNullable(known.get(node))).orElse(node);
     }
 
-    /** The virtual time at which the run stops, if known. */
+    /// The virtual time at which the run stops, if known.
     public Optional<Duration> end() {
         return end;
     }
 
-    /** Declares when the run stops. */
+    /// Declares when the run stops.
     public void endAt(Duration time) {
         end = Optional.of(time);
     }
 
-    /** Whether the run goes on after its {@link #end} if its task is not done. */
+    /// Whether the run goes on after its [#end] if its task is not done.
     public boolean mayGoOn() {
         return mayGoOn;
     }
@@ -159,7 +155,7 @@ public final class Scope {
         mayGoOn = true;
     }
 
-    /** The longest round trip that the scenario's network needs. */
+    /// The longest round trip that the scenario's network needs.
     public Duration roundTrip() {
         return roundTrip;
     }
@@ -168,7 +164,7 @@ public final class Scope {
         roundTrip = longest;
     }
 
-    /** The delay of a planned time. If the run would end during the delay, this method warns and returns zero. */
+    /// The delay of a planned time. If the run would end during the delay, this method warns and returns zero.
     public Duration delayWithinRun(Duration planned, Duration delay, SourceRange place) {
         if (delay.isZero() || !isAfterEnd(planned.plus(delay))) {
             return delay;
@@ -178,12 +174,12 @@ public final class Scope {
         return Duration.ZERO;
     }
 
-    /** Whether the run stops before a time. */
+    /// Whether the run stops before a time.
     public boolean isAfterEnd(Duration time) {
         return end.isPresent() && time.compareTo(end.get()) > 0;
     }
 
-    /** Whether the fault that is being read has a condition, so that the name {@code trigger} refers to a node. */
+    /// Whether the fault that is being read has a condition, so that the name `trigger` refers to a node.
     public boolean hasTrigger() {
         return hasTrigger;
     }
@@ -192,7 +188,7 @@ public final class Scope {
         this.hasTrigger = hasTrigger;
     }
 
-    /** Notes that a fault aims at a node only because the node is the last of its group. */
+    /// Notes that a fault aims at a node only because the node is the last of its group.
     public void targetAsLast(Address node) {
         lastNodes.add(node);
     }
@@ -201,18 +197,16 @@ public final class Scope {
         return lastNodes.containsAll(nodes);
     }
 
-    /** Declares that there are invalid groups. Unknown names may belong to them and are not reported. */
+    /// Declares that there are invalid groups. Unknown names may belong to them and are not reported.
     public void setIncomplete() {
         isComplete = false;
     }
 
-    /**
-     * Declares a group.
-     *
-     * @param count as in {@link Group}; empty if invalid
-     * @param without as in {@link Group}
-     * @param algorithm the algorithm; empty if invalid
-     */
+    /// Declares a group.
+    ///
+    /// @param count as in [Group]; empty if invalid
+    /// @param without as in [Group]
+    /// @param algorithm the algorithm; empty if invalid
     public void declare(
             String name,
             Optional<OptionalInt> count,
@@ -223,7 +217,7 @@ public final class Scope {
         groups.put(name, new DeclaredGroup(name, count, without, algorithm, nodes));
     }
 
-    /** The error message if a group has a node with the same name as one of an earlier group. */
+    /// The error message if a group has a node with the same name as one of an earlier group.
     public Optional<String> clash(String name) {
         DeclaredGroup group = Optional.ofNullable(groups.get(name)).orElseThrow();
         for (DeclaredGroup other : groups.values()) {
@@ -239,7 +233,7 @@ public final class Scope {
         return Optional.empty();
     }
 
-    /** The nodes that a name stands for. It may name a node or a group, or be {@code all}. */
+    /// The nodes that a name stands for. It may name a node or a group, or be `all`.
     public Optional<ImmutableList<Address>> nodes(String name) {
         DeclaredGroup group = groups.get(name);
         if (group != null) {
@@ -262,17 +256,17 @@ public final class Scope {
         return all.get();
     }
 
-    /** Declares that parameters refer to these nodes, so that other nodes can send to them. */
+    /// Declares that parameters refer to these nodes, so that other nodes can send to them.
     void addContacts(ImmutableList<Address> nodes) {
         contacts.addAll(nodes);
     }
 
-    /** Whether parameters refer to any of these nodes. */
+    /// Whether parameters refer to any of these nodes.
     public boolean hasContact(ImmutableList<Address> nodes) {
         return Iterables.any(nodes, contacts::contains);
     }
 
-    /** The node to suggest in an error message: the first node that runs a server, or else a placeholder. */
+    /// The node to suggest in an error message: the first node that runs a server, or else a placeholder.
     String likelyServer() {
         return groups.values().stream()
                 .filter(group ->
@@ -283,14 +277,14 @@ public final class Scope {
                 .orElse("NODE");
     }
 
-    /** The known algorithms of all groups. */
+    /// The known algorithms of all groups.
     public ImmutableSet<AlgorithmDefinition<?, ?, ?>> algorithms() {
         return groups.values().stream()
                 .flatMap(group -> group.algorithm().stream())
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    /** The known algorithms of these nodes. */
+    /// The known algorithms of these nodes.
     public ImmutableSet<AlgorithmDefinition<?, ?, ?>> algorithmsOf(ImmutableList<Address> nodes) {
         Set<Address> wanted = new HashSet<>(nodes);
         return groups.values().stream()
@@ -299,7 +293,7 @@ public final class Scope {
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    /** Notes that a rule of {@code watch} has this key. */
+    /// Notes that a rule of `watch` has this key.
     public void watch(WatchRule.Key key) {
         watched.add(key);
     }
@@ -308,13 +302,13 @@ public final class Scope {
         return watched.contains(key);
     }
 
-    /** Whether the algorithm of every group is known. */
+    /// Whether the algorithm of every group is known.
     public boolean areAlgorithmsKnown() {
         return isComplete
                 && groups.values().stream().allMatch(group -> group.algorithm().isPresent());
     }
 
-    /** The roles of all algorithms. */
+    /// The roles of all algorithms.
     public ImmutableSet<String> roles() {
         return algorithms().stream()
                 .flatMap(algorithm -> algorithm.roles().stream())
@@ -322,11 +316,9 @@ public final class Scope {
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    /**
-     * The error message for an unknown name of a node; empty if the name may belong to an invalid group.
-     *
-     * @param words additional valid names
-     */
+    /// The error message for an unknown name of a node; empty if the name may belong to an invalid group.
+    ///
+    /// @param words additional valid names
     public Optional<String> unknown(String name, ImmutableSet<String> words) {
         for (DeclaredGroup group : groups.values()) {
             if (group.numberOf(name).isPresent()) {
@@ -342,7 +334,7 @@ public final class Scope {
         return Optional.of("unknown node or group '" + name + "'. " + Suggestions.hint(name, known));
     }
 
-    /** The first element with a name. */
+    /// The first element with a name.
     public static <E> Optional<E> find(Iterable<E> all, Function<E, String> nameOf, String name) {
         for (E each : all) {
             if (nameOf.apply(each).equals(name)) {

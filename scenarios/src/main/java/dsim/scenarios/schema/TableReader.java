@@ -4,9 +4,7 @@ import dsim.reports.table.CleanTable;
 import java.lang.reflect.Method;
 import java.util.Optional;
 
-/**
- * Converts a user's file to the {@link CleanTable} that a parameter takes, on the command line and in scenarios alike.
- */
+/// Converts a user's file to the [CleanTable] that a parameter takes, on the command line and in scenarios alike.
 public final class TableReader {
 
     private final Method clean;
@@ -15,7 +13,7 @@ public final class TableReader {
         this.clean = clean;
     }
 
-    /** The reader for the type of a parameter; empty if the type is no table. */
+    /// The reader for the type of a parameter; empty if the type is no table.
     public static Optional<TableReader> of(Class<?> type) {
         try {
             Method clean = type.getMethod("clean", String.class);
@@ -25,11 +23,9 @@ public final class TableReader {
         }
     }
 
-    /**
-     * Converts the text of a file.
-     *
-     * @throws IllegalArgumentException with the line and the cause, if the text is no such table
-     */
+    /// Converts the text of a file.
+    ///
+    /// @throws IllegalArgumentException with the line and the cause, if the text is no such table
     public CleanTable read(String text) {
         return (CleanTable) ConfigSchema.invoked(clean, text);
     }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The types of the values in scenarios and in the parameters of algorithms. */
+/// The types of the values in scenarios and in the parameters of algorithms.
 public final class ValueTypes {
 
     private static final Pattern WHOLE =
@@ -35,31 +35,29 @@ public final class ValueTypes {
 
     private ValueTypes() {}
 
-    /**
-     * Durations such as {@code 250ms}, {@code 1.5s}, {@code 2min}: not negative, whole nanoseconds, up to 292 years.
-     */
+    /// Durations such as `250ms`, `1.5s`, `2min`: not negative, whole nanoseconds, up to 292 years.
     public static final Scalar<Duration> DURATION = duration(Quantity.DURATION, /* mayBeNegative= */ false);
 
-    /** A duration for which a number without a unit probably means milliseconds. */
+    /// A duration for which a number without a unit probably means milliseconds.
     public static final Scalar<Duration> LATENCY = duration(Quantity.LATENCY, /* mayBeNegative= */ false);
 
-    /** Durations that may be negative, such as {@code -50ms}. */
+    /// Durations that may be negative, such as `-50ms`.
     public static final Scalar<Duration> SIGNED_DURATION = duration(Quantity.DURATION, /* mayBeNegative= */ true);
 
-    /** Ratios from 0 to 1, such as {@code 1%}, {@code 0.1%}, {@code 1/1000}. */
+    /// Ratios from 0 to 1, such as `1%`, `0.1%`, `1/1000`.
     public static final Scalar<Double> RATIO =
             new Scalar<>("a ratio such as 1%", Json.text("[0-9]+(\\.[0-9]+)?%|[0-9]+/[0-9]+"), ValueTypes::ratio);
 
-    /** Sizes in bytes, such as {@code 512B}, {@code 256KiB}. */
+    /// Sizes in bytes, such as `512B`, `256KiB`.
     public static final Scalar<Long> SIZE = amount(Quantity.SIZE, /* mayBeNegative= */ false);
 
-    /** Data rates in bits per second, such as {@code 10Mbit/s}. */
+    /// Data rates in bits per second, such as `10Mbit/s`.
     public static final Scalar<Long> RATE = amount(Quantity.RATE, /* mayBeNegative= */ false);
 
-    /** Clock drifts in parts per billion, such as {@code -20ppm}. */
+    /// Clock drifts in parts per billion, such as `-20ppm`.
     public static final Scalar<Long> DRIFT = amount(Quantity.DRIFT, /* mayBeNegative= */ true);
 
-    /** Seeds, such as {@code 42}, {@code 0x2a}, {@code su:1234567}. */
+    /// Seeds, such as `42`, `0x2a`, `su:1234567`.
     public static final Scalar<Seed> SEED = new Scalar<>(
             "a seed such as 42",
             Json.anyOf(Json.object("type", "integer", "minimum", 0), Json.text("[0-9]+|0x[0-9a-fA-F]+|su:[0-9]+")),
@@ -68,7 +66,7 @@ public final class ValueTypes {
     public static final Scalar<Long> WHOLE_NUMBER =
             new Scalar<>("a whole number", Json.object("type", "integer"), ValueTypes::whole);
 
-    /** A number with or without decimals, such as {@code 0.5} or {@code 1e-12}. */
+    /// A number with or without decimals, such as `0.5` or `1e-12`.
     public static final Scalar<Double> NUMBER =
             new Scalar<>("a number", Json.object("type", "number"), ValueTypes::decimal);
 
@@ -83,17 +81,17 @@ public final class ValueTypes {
         }
     });
 
-    /** {@code true} or {@code false}. */
+    /// `true` or `false`.
     public static final Scalar<Boolean> BOOLEAN =
             new Scalar<>("'true' or 'false'", Json.object("type", "boolean"), ValueTypes::truth);
 
-    /** The address of a node: {@code p1}, in live runs also {@code HOST:PORT}. */
+    /// The address of a node: `p1`, in live runs also `HOST:PORT`.
     public static final ValueType<Address> NODE = new NodeRef.OneType();
 
-    /** The addresses of several nodes: a group such as {@code p}, or a list; in live runs also {@code HOST:PORT}. */
+    /// The addresses of several nodes: a group such as `p`, or a list; in live runs also `HOST:PORT`.
     public static final ValueType<ImmutableList<Address>> NODES = new NodeRef.SeveralType();
 
-    /** An integer between inclusive bounds. */
+    /// An integer between inclusive bounds.
     public static Scalar<Integer> count(int least, int most) {
         return new Scalar<>(
                 "a whole number", ImmutableMap.of("type", "integer", "minimum", least, "maximum", most), text -> {
@@ -105,11 +103,9 @@ public final class ValueTypes {
                 });
     }
 
-    /**
-     * Adds a minimum to a type.
-     *
-     * @param least the minimum in the syntax of scenarios
-     */
+    /// Adds a minimum to a type.
+    ///
+    /// @param least the minimum in the syntax of scenarios
     public static <T extends Comparable<T>> Scalar<T> atLeast(Scalar<T> kind, String least) {
         T bound = kind.parse(least);
         return kind.where(value -> {
@@ -120,11 +116,9 @@ public final class ValueTypes {
         });
     }
 
-    /**
-     * Adds a maximum to a type.
-     *
-     * @param most the maximum in the syntax of scenarios
-     */
+    /// Adds a maximum to a type.
+    ///
+    /// @param most the maximum in the syntax of scenarios
     public static <T extends Comparable<T>> Scalar<T> atMost(Scalar<T> kind, String most) {
         T bound = kind.parse(most);
         return kind.where(value -> {
@@ -135,7 +129,7 @@ public final class ValueTypes {
         });
     }
 
-    /** The constants of an enum, written in lower case with hyphens, or as returned by {@code toString}. */
+    /// The constants of an enum, written in lower case with hyphens, or as returned by `toString`.
     public static <E extends Enum<E>> Scalar<E> oneOf(Class<E> type) {
         return oneOf(Maps.uniqueIndex(Arrays.asList(type.getEnumConstants()), ValueTypes::word));
     }
@@ -144,12 +138,12 @@ public final class ValueTypes {
         return constant.toString().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** A duration as a scenario writes it, such as {@code 250ms}. */
+    /// A duration as a scenario writes it, such as `250ms`.
     public static String text(Duration duration) {
         return Quantity.DURATION.text(duration.toNanos());
     }
 
-    /** A fixed set of words with their values. */
+    /// A fixed set of words with their values.
     public static <T> Scalar<T> oneOf(ImmutableMap<String, T> words) {
         String choice = "'" + String.join("' or '", words.keySet()) + "'";
         return new Scalar<>(choice, Json.object("enum", asWritten(words.keySet())), text -> {
@@ -163,7 +157,7 @@ public final class ValueTypes {
         });
     }
 
-    /** The words as YAML parses them: those that look like numbers become numbers. */
+    /// The words as YAML parses them: those that look like numbers become numbers.
     private static ImmutableList<Object> asWritten(ImmutableSet<String> words) {
         ImmutableList.Builder<Object> written = ImmutableList.builder();
         for (String word : words) {
@@ -176,7 +170,7 @@ public final class ValueTypes {
         return written.build();
     }
 
-    /** A single value or a range: {@code 5ms} or {@code 5ms..20ms}. */
+    /// A single value or a range: `5ms` or `5ms..20ms`.
     public static <T extends Comparable<T>> Scalar<Range<T>> range(Scalar<T> kind) {
         return new Scalar<>(
                 kind.name() + " or a range", RangeSyntax.schema(kind), text -> RangeSyntax.parse(kind, text));
@@ -243,7 +237,7 @@ public final class ValueTypes {
         }
     }
 
-    /** Parses a number in the syntax of YAML's core schema, or with an exponent. */
+    /// Parses a number in the syntax of YAML's core schema, or with an exponent.
     private static Optional<BigDecimal> exactly(String text) {
         Matcher based = BASED.matcher(text);
         if (based.matches()) {

@@ -2,18 +2,16 @@ package dsim.scenarios.schema;
 
 import com.google.common.collect.ImmutableMap;
 
-/** The values of parameters by name. Equal if names and values are equal. */
+/// The values of parameters by name. Equal if names and values are equal.
 public record Values(ImmutableMap<String, Object> byName) {
 
     boolean contains(Parameter<?> field) {
         return byName.containsKey(field.name());
     }
 
-    /**
-     * The value of a parameter.
-     *
-     * @throws IllegalArgumentException if there is no value for the parameter
-     */
+    /// The value of a parameter.
+    ///
+    /// @throws IllegalArgumentException if there is no value for the parameter
     @SuppressWarnings("unchecked") // values are created by the type of their parameter
     public <T> T get(Parameter<T> field) {
         Object value = byName.get(field.name());
@@ -23,7 +21,7 @@ public record Values(ImmutableMap<String, Object> byName) {
         return (T) value;
     }
 
-    /** These values, with another value for one parameter. */
+    /// These values, with another value for one parameter.
     public <T> Values with(Parameter<T> field, T value) {
         return new Values(ImmutableMap.<String, Object>builder()
                 .putAll(byName)

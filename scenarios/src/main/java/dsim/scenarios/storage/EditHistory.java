@@ -10,15 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * How the scenario of a record came about. With this, a further change gives the same run as all changes in one
- * command.
- *
- * @param written the scenario with these edits, but without its defaults. Some defaults depend on other values, such as
- *     the timeouts of a dialect, and they can follow a change only if they are not written out
- * @param original the scenario before any edit; empty if there are no edits, or if the record is of a release up to
- *     0.17.0
- */
+/// How the scenario of a record came about. With this, a further change gives the same run as all changes in one
+/// command.
+///
+/// @param written the scenario with these edits, but without its defaults. Some defaults depend on other values, such
+///     as the timeouts of a dialect, and they can follow a change only if they are not written out
+/// @param original the scenario before any edit; empty if there are no edits, or if the record is of a release up to
+///     0.17.0
 public record EditHistory(ImmutableList<Edit> edits, String written, Optional<String> original) {
 
     ImmutableMap<String, Object> json() {
@@ -28,7 +26,7 @@ public record EditHistory(ImmutableList<Edit> edits, String written, Optional<St
         return json.buildOrThrow();
     }
 
-    /** The value of the field {@code edits}. */
+    /// The value of the field `edits`.
     public static List<ImmutableMap<String, String>> json(List<Edit> edits) {
         return Lists.transform(edits, EditHistory::json);
     }
@@ -54,7 +52,7 @@ public record EditHistory(ImmutableList<Edit> edits, String written, Optional<St
                 json.get("original") instanceof String text ? Optional.of(text) : Optional.empty());
     }
 
-    /** Parses the field {@code edits} of an object; empty if there is no such field. */
+    /// Parses the field `edits` of an object; empty if there is no such field.
     public static ImmutableList<Edit> editsIn(Map<?, ?> json) throws BrokenRecordException {
         ImmutableList.Builder<Edit> edits = ImmutableList.builder();
         for (Object each : json.get("edits") instanceof List<?> all ? all : List.of()) {

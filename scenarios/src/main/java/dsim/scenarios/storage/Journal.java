@@ -37,26 +37,24 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/**
- * An append-only file of the finished runs of a sweep. A sweep that was interrupted resumes from it. Each line holds a
- * checksum and a JSON object with the key and the summary of one run. Incomplete and damaged lines are ignored. Not
- * thread-safe. Only one process can open the file at a time.
- *
- * <p>The key of a run is its seed and a hash of the resolved scenario and its programs. Runs of an edited scenario are
- * therefore not reused. The first line identifies the build of the program; another build leaves the file as it is.
- * Journals of one build can be concatenated.
- */
+/// An append-only file of the finished runs of a sweep. A sweep that was interrupted resumes from it. Each line holds a
+/// checksum and a JSON object with the key and the summary of one run. Incomplete and damaged lines are ignored. Not
+/// thread-safe. Only one process can open the file at a time.
+///
+/// The key of a run is its seed and a hash of the resolved scenario and its programs. Runs of an edited scenario are
+/// therefore not reused. The first line identifies the build of the program; another build leaves the file as it is.
+/// Journals of one build can be concatenated.
 public final class Journal implements Closeable {
 
     private static final int CHUNK_BYTES = 1 << 16;
 
-    /** The place of a line in the file, in bytes. */
+    /// The place of a line in the file, in bytes.
     private record Span(long start, int length) {}
 
     private final FileChannel file;
     private final FileLock lock;
 
-    /** The latest line of each run, by the key of the run. The lines themselves stay on the disk. */
+    /// The latest line of each run, by the key of the run. The lines themselves stay on the disk.
     private final Map<String, Span> lines = new HashMap<>();
 
     private Journal(FileChannel file, FileLock lock) {
@@ -64,7 +62,7 @@ public final class Journal implements Closeable {
         this.lock = lock;
     }
 
-    /** Another process has the journal open. */
+    /// Another process has the journal open.
     public static final class BusyException extends IOException {
 
         private static final long serialVersionUID = 1;
@@ -74,7 +72,7 @@ public final class Journal implements Closeable {
         }
     }
 
-    /** The file is not a journal of this build. The message completes a sentence that begins with its name. */
+    /// The file is not a journal of this build. The message completes a sentence that begins with its name.
     public static final class ForeignException extends IOException {
 
         private static final long serialVersionUID = 1;
@@ -84,15 +82,13 @@ public final class Journal implements Closeable {
         }
     }
 
-    /**
-     * Opens a journal, or creates it.
-     *
-     * @param build this program
-     * @param anew whether to discard existing runs of this build
-     * @throws ForeignException if the file has other content
-     * @throws BusyException if the journal is already open, in this process or another
-     * @throws IOException if it cannot be read or written
-     */
+    /// Opens a journal, or creates it.
+    ///
+    /// @param build this program
+    /// @param anew whether to discard existing runs of this build
+    /// @throws ForeignException if the file has other content
+    /// @throws BusyException if the journal is already open, in this process or another
+    /// @throws IOException if it cannot be read or written
     public static Journal open(Path path, Build build, boolean anew) throws IOException {
         Path folder = path.toAbsolutePath().getParent();
         if (folder != null) {
@@ -125,16 +121,14 @@ public final class Journal implements Closeable {
         }
     }
 
-    /** Closing the stream would close the file. */
+    /// Closing the stream would close the file.
     private static InputStream from(FileChannel file, long position) throws IOException {
         return Channels.newInputStream(file.position(position));
     }
 
-    /**
-     * Whether the file has its whole first line.
-     *
-     * @throws ForeignException if it is no journal of this build
-     */
+    /// Whether the file has its whole first line.
+    ///
+    /// @throws ForeignException if it is no journal of this build
     private static boolean isBegunBy(Build build, FileChannel file) throws IOException {
         String head = StoredJournal.head(build);
         if (file.size() <= head.length()
@@ -175,7 +169,7 @@ public final class Journal implements Closeable {
         findLines();
     }
 
-    /** An editor may have saved the file in another encoding. */
+    /// An editor may have saved the file in another encoding.
     private void convertToUtf8() throws IOException {
         FileBackedOutputStream converted = new FileBackedOutputStream(CHUNK_BYTES);
         try (Writer writer = new OutputStreamWriter(converted, StandardCharsets.UTF_8)) {
@@ -227,7 +221,7 @@ public final class Journal implements Closeable {
         }
     }
 
-    /** The number of runs with these seeds that the journal holds for the {@linkplain #keyOf keys} of some points. */
+    /// The number of runs with these seeds that the journal holds for the [keys][#keyOf] of some points.
     public long count(Stream<String> points, SeedList seeds) {
         return lines.isEmpty()
                 ? 0
@@ -237,12 +231,10 @@ public final class Journal implements Closeable {
                         .sum();
     }
 
-    /**
-     * The summary of a run; empty if the journal does not hold it, or if it depends on files that the key does not
-     * cover.
-     *
-     * @param point the {@linkplain #keyOf key} of the point
-     */
+    /// The summary of a run; empty if the journal does not hold it, or if it depends on files that the key does not
+    /// cover.
+    ///
+    /// @param point the [key][#keyOf] of the point
     public Optional<RunSummary> find(String point, Seed seed) {
         Optional<Map<?, ?>> stored = read(point, seed);
         try {
@@ -256,13 +248,11 @@ public final class Journal implements Closeable {
         }
     }
 
-    /**
-     * Appends a run.
-     *
-     * @param point the {@linkplain #keyOf key} of the point
-     * @param more a JSON object that says more than the summary; {@link #details} returns it
-     * @throws IOException if the run cannot be written
-     */
+    /// Appends a run.
+    ///
+    /// @param point the [key][#keyOf] of the point
+    /// @param more a JSON object that says more than the summary; [#details] returns it
+    /// @throws IOException if the run cannot be written
     public void keep(String point, RunSummary note, Map<String, ?> more) throws IOException {
         String name = name(point, note.seed());
         ImmutableMap.Builder<String, Object> line =
@@ -273,20 +263,18 @@ public final class Journal implements Closeable {
         lines.put(name, append(StoredJournal.line(line.buildOrThrow())));
     }
 
-    /** The JSON object that was kept beside the summary of a run, if there is one. */
+    /// The JSON object that was kept beside the summary of a run, if there is one.
     public Optional<Map<?, ?>> details(String point, Seed seed) {
         return read(point, seed).map(run -> run.get("details") instanceof Map<?, ?> object ? object : null);
     }
 
-    /** The key of a run: its seed, and the key of its point. */
+    /// The key of a run: its seed, and the key of its point.
     private static String name(String point, Seed seed) {
         return seed + " " + point;
     }
 
-    /**
-     * The key of a scenario with this text: a hash of everything that determines the results of its runs, except the
-     * seed.
-     */
+    /// The key of a scenario with this text: a hash of everything that determines the results of its runs, except the
+    /// seed.
     public static String keyOf(Scenario scenario, String definition) {
         String programs = ProgramVersion.of(scenario)
                 .map(version -> JsonPrinter.line(version.json()))

@@ -21,12 +21,10 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/**
- * The verdict, checks, faults and metrics of a record as single values, which compare across releases: a later release
- * may add values and reword explanations.
- *
- * @param values as JSON is read: texts, numbers, booleans, and an empty {@link Optional} for null
- */
+/// The verdict, checks, faults and metrics of a record as single values, which compare across releases: a later release
+/// may add values and reword explanations.
+///
+/// @param values as JSON is read: texts, numbers, booleans, and an empty [Optional] for null
 public record Results(ImmutableMap<Key, Object> values) {
 
     public static final String CHECKS = "checks";
@@ -34,13 +32,13 @@ public record Results(ImmutableMap<Key, Object> values) {
     public static final String METRICS = "metrics";
     public static final String VERDICT = "verdict";
 
-    /** The part of a check that says whether it passed. */
+    /// The part of a check that says whether it passed.
     private static final String HOLDS = "holds";
 
     /// The part of a check that says whether it had nothing to judge.
     private static final String VACUOUS = "vacuous";
 
-    /** The part of a metric that is the metric itself. */
+    /// The part of a metric that is the metric itself.
     public static final String VALUE = "value";
 
     private static final int DECIMALS = 6;
@@ -48,15 +46,13 @@ public record Results(ImmutableMap<Key, Object> values) {
             ImmutableSet.of(VERDICT, "seed", "seedText", "events", "virtualNanos");
     private static final ImmutableSet<String> EXPLANATIONS = ImmutableSet.of("says", "effect", "judged");
 
-    /**
-     * The place of a value.
-     *
-     * @param field of the record
-     * @param name the name of the check, fault or metric; for a field with a single value, the name of the field
-     */
+    /// The place of a value.
+    ///
+    /// @param field of the record
+    /// @param name the name of the check, fault or metric; for a field with a single value, the name of the field
     public record Key(String field, String name, String part) {
 
-        /** A field with a single value. */
+        /// A field with a single value.
         public static Key of(String field) {
             return new Key(field, field, VALUE);
         }
@@ -69,7 +65,7 @@ public record Results(ImmutableMap<Key, Object> values) {
             return field.equals(CHECKS) && part.equals(VACUOUS);
         }
 
-        /** Whether this is a result of that name, or a check on it. */
+        /// Whether this is a result of that name, or a check on it.
         boolean concerns(String result) {
             return field.equals(result)
                     || Splitter.on(' ')
@@ -83,14 +79,14 @@ public record Results(ImmutableMap<Key, Object> values) {
         }
     }
 
-    /** The results that the record of a run would have. */
+    /// The results that the record of a run would have.
     public static Results of(RunResult run) {
         Map<Key, Object> values = of(JsonPrinter.object(new RunReport(run).document())).values;
         return new Results(ImmutableMap.copyOf(Maps.transformValues(
                 values, value -> value instanceof Number number ? new BigDecimal(number.toString()) : value)));
     }
 
-    /** The results among the fields of a record. */
+    /// The results among the fields of a record.
     public static Results of(Map<?, ?> record) {
         Map<Key, Object> values = new LinkedHashMap<>();
         record.forEach((field, value) -> {
@@ -129,17 +125,17 @@ public record Results(ImmutableMap<Key, Object> values) {
         parts.forEach((part, value) -> values.put(new Key(field, name, part.toString()), value));
     }
 
-    /** The value at a place; an empty {@link Optional} if there is none. */
+    /// The value at a place; an empty [Optional] if there is none.
     public Object get(Key key) {
         return Objects.requireNonNullElse(values.get(key), Optional.empty());
     }
 
-    /** The value at a place, if it is a number. */
+    /// The value at a place, if it is a number.
     public OptionalDouble number(Key key) {
         return get(key) instanceof BigDecimal number ? OptionalDouble.of(number.doubleValue()) : OptionalDouble.empty();
     }
 
-    /** The value at a place, for a report. */
+    /// The value at a place, for a report.
     public Value shown(Key key) {
         if (get(key) instanceof BigDecimal number) {
             return Value.of(number.doubleValue(), number.doubleValue() % 1 == 0 ? 0 : DECIMALS);
@@ -147,10 +143,8 @@ public record Results(ImmutableMap<Key, Object> values) {
         return Value.of(get(key));
     }
 
-    /**
-     * The result of a check as a word, or no value if the run lacks the check. A check that has tested nothing has not
-     * passed.
-     */
+    /// The result of a check as a word, or no value if the run lacks the check. A check that has tested nothing has not
+    /// passed.
     public Value resultOf(Key check) {
         if (!(get(check) instanceof Boolean holds)) {
             return Value.NONE;
@@ -162,17 +156,15 @@ public record Results(ImmutableMap<Key, Object> values) {
         return Value.of(holds ? "passed" : "failed");
     }
 
-    /** The values of these results that a later run lacks, or has otherwise. */
+    /// The values of these results that a later run lacks, or has otherwise.
     public ImmutableList<Key> changedIn(Results later) {
         return values.keySet().stream()
                 .filter(key -> !isEqual(get(key), later.get(key)))
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /**
-     * The changed values that a correction accounts for. A corrected check may turn a pass into vacuous, or the
-     * reverse.
-     */
+    /// The changed values that a correction accounts for. A corrected check may turn a pass into vacuous, or the
+    /// reverse.
     public ImmutableList<Key> explainedIn(Results later, Correction correction) {
         Key verdict = Key.of(VERDICT);
         boolean hasOtherEvidence = ImmutableSet.of(get(verdict), later.get(verdict))
@@ -192,7 +184,7 @@ public record Results(ImmutableMap<Key, Object> values) {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** The changed values that no correction accounts for. A corrected check accounts for the verdict, too. */
+    /// The changed values that no correction accounts for. A corrected check accounts for the verdict, too.
     public ImmutableList<Key> unexplainedIn(Results later, List<Correction> corrections) {
         ImmutableList<Key> changed = changedIn(later);
         boolean hasCheckChanged = changed.stream().anyMatch(Key::isOutcomeOfCheck);

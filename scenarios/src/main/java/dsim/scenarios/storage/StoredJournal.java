@@ -17,21 +17,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/**
- * The file of a sweep's journal, of any release. Each line holds a checksum and a JSON object; the first names the
- * build. A journal may be larger than the memory, so it is read line by line.
- */
+/// The file of a sweep's journal, of any release. Each line holds a checksum and a JSON object; the first names the
+/// build. A journal may be larger than the memory, so it is read line by line.
 public final class StoredJournal {
 
     private static final String FORMAT = "format";
     private static final int SUM_DIGITS = 8;
 
-    /** The key of a run is the first member of its object, and contains no character that JSON escapes. */
+    /// The key of a run is the first member of its object, and contains no character that JSON escapes.
     private static final Pattern KEY = Pattern.compile("\"run\": ?\"([^\"]*)\"");
 
     private StoredJournal() {}
 
-    /** The first line of a new journal. */
+    /// The first line of a new journal.
     public static String head(Build build) {
         return line(ImmutableMap.<String, Object>builder()
                 .put("journal", "dsim sweep")
@@ -40,22 +38,20 @@ public final class StoredJournal {
                 .buildOrThrow());
     }
 
-    /** An object as a line, with its end. */
+    /// An object as a line, with its end.
     public static String line(Map<String, Object> json) {
         String text = JsonPrinter.line(json);
         return sum(text) + " " + text + "\n";
     }
 
-    /** Whether a text begins as every journal does. */
+    /// Whether a text begins as every journal does.
     public static boolean begins(String text) {
         return text.startsWith(" {\"journal\"", SUM_DIGITS);
     }
 
-    /**
-     * Reads which build has written a journal, and leaves the stream open.
-     *
-     * @throws BrokenRecordException if its first line is damaged
-     */
+    /// Reads which build has written a journal, and leaves the stream open.
+    ///
+    /// @throws BrokenRecordException if its first line is damaged
     public static Origin origin(InputStream file) throws IOException, BrokenRecordException {
         BufferedReader reader = SavedText.lenientReader(file);
         Map<?, ?> head = Optional.ofNullable(reader.readLine())
@@ -65,7 +61,7 @@ public final class StoredJournal {
         return Origin.parse(RecordMigration.journalHead(head, runs(reader)), FORMAT);
     }
 
-    /** The objects of all runs, without incomplete and damaged lines. They are read on demand. */
+    /// The objects of all runs, without incomplete and damaged lines. They are read on demand.
     public static Stream<Map<?, ?>> runs(InputStream file) throws IOException {
         return runs(SavedText.lenientReader(file));
     }
@@ -78,12 +74,12 @@ public final class StoredJournal {
                 .map(Optional::orElseThrow);
     }
 
-    /** Concatenated journals repeat the first line, which is no run. */
+    /// Concatenated journals repeat the first line, which is no run.
     static boolean isRun(String line) {
         return isIntact(line) && !begins(line);
     }
 
-    /** The object of a line; empty if the line contains no valid JSON. */
+    /// The object of a line; empty if the line contains no valid JSON.
     public static Optional<Map<?, ?>> object(String line) {
         try {
             return Optional.of(JsonReader.object(json(line)));
@@ -92,7 +88,7 @@ public final class StoredJournal {
         }
     }
 
-    /** The key of the run in a line that this build wrote. The rest of the line is not parsed. */
+    /// The key of the run in a line that this build wrote. The rest of the line is not parsed.
     public static Optional<String> keyIn(String line) {
         return KEY.matcher(line).results().findFirst().map(match -> match.group(1));
     }
@@ -105,7 +101,7 @@ public final class StoredJournal {
         return line.substring(Math.min(line.length(), SUM_DIGITS + 1)).strip();
     }
 
-    /** The checksum of a line is the CRC-32 of its JSON object, in eight hexadecimal digits. */
+    /// The checksum of a line is the CRC-32 of its JSON object, in eight hexadecimal digits.
     private static String sum(String text) {
         CRC32 sum = new CRC32();
         sum.update(text.getBytes(StandardCharsets.UTF_8));

@@ -16,24 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The file {@code run.json} of any release. Beside the results of the run, it has these fields:
- *
- * <ul>
- *   <li>{@code format}, {@code dsim}, {@code build} and {@code revisions}: see {@link Origin}.
- *   <li>{@code definition}: the scenario as YAML, with all defaults.
- *   <li>{@code overrides} and {@code setAside}: the changes, and the checks that they have removed; absent if there are
- *       none.
- *   <li>{@code shipped}: true if the scenario came with dsim; absent otherwise.
- *   <li>{@code history}: see {@link EditHistory}.
- *   <li>{@code untilNanos}: the value of {@code --until}, or null.
- *   <li>{@code marks}: the digest's {@code states}, in 16 hexadecimal digits each, after every {@code interval} events.
- *   <li>{@code sha256}: the hash of the file, computed while this field is still empty.
- * </ul>
- *
- * @param text the content of the file
- * @param fields its fields under their current names
- */
+/// The file `run.json` of any release. Beside the results of the run, it has these fields:
+///
+/// - `format`, `dsim`, `build` and `revisions`: see [Origin].
+/// - `definition`: the scenario as YAML, with all defaults.
+/// - `overrides` and `setAside`: the changes, and the checks that they have removed; absent if there are none.
+/// - `shipped`: true if the scenario came with dsim; absent otherwise.
+/// - `history`: see [EditHistory].
+/// - `untilNanos`: the value of `--until`, or null.
+/// - `marks`: the digest's `states`, in 16 hexadecimal digits each, after every `interval` events.
+/// - `sha256`: the hash of the file, computed while this field is still empty.
+///
+/// @param text the content of the file
+/// @param fields its fields under their current names
 public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
 
     private static final String FORMAT = "format";
@@ -42,11 +37,9 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
     private static final String SHIPPED = "shipped";
     private static final String HISTORY = "history";
 
-    /**
-     * The content of a new file.
-     *
-     * @param setAside the checks that the changes have removed from the definition
-     */
+    /// The content of a new file.
+    ///
+    /// @param setAside the checks that the changes have removed from the definition
     public static String print(
             Build build,
             RunRecord record,
@@ -70,30 +63,26 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
         return record.text(result, wallMillis, first);
     }
 
-    /**
-     * Reads a file as far as all releases agree, later ones included.
-     *
-     * @throws BrokenRecordException if it is not a record
-     */
+    /// Reads a file as far as all releases agree, later ones included.
+    ///
+    /// @throws BrokenRecordException if it is not a record
     public static StoredRecord parse(byte[] content) throws BrokenRecordException {
         String text = SavedText.decodeLenient(content);
         Map<?, ?> fields = RecordMigration.record(JsonReader.object(text));
         return new StoredRecord(text, fields, Origin.parse(fields, FORMAT));
     }
 
-    /** The scenario as it is stored, before any migration. */
+    /// The scenario as it is stored, before any migration.
     public String definition() {
         return String.valueOf(fields.get("definition"));
     }
 
-    /** Whether the record is of a release that had only the simple model of TCP. */
+    /// Whether the record is of a release that had only the simple model of TCP.
     public boolean predatesTcpModels() {
         return DefinitionMigration.lacks(definition(), "network", "tcp");
     }
 
-    /**
-     * What the command line had changed in the scenario; empty if the record is of a release that did not store this.
-     */
+    /// What the command line had changed in the scenario; empty if the record is of a release that did not store this.
     public Optional<Changes> changes() {
         ImmutableMap.Builder<String, String> values = ImmutableMap.builder();
         if (fields.get(OVERRIDES) instanceof Map<?, ?> overrides) {
@@ -104,14 +93,14 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
                 : Optional.of(new Changes(values.buildOrThrow()));
     }
 
-    /** The edits and the written scenario; empty if the record is of a release up to 0.12.0. */
+    /// The edits and the written scenario; empty if the record is of a release up to 0.12.0.
     public Optional<EditHistory> history() throws BrokenRecordException {
         return fields.get(HISTORY) instanceof Map<?, ?> history
                 ? Optional.of(EditHistory.parse(history))
                 : Optional.empty();
     }
 
-    /** The checks that the run did not judge, because its scenario was changed. */
+    /// The checks that the run did not judge, because its scenario was changed.
     public RemovedChecks setAside() {
         ImmutableSet<String> names = fields.get(SET_ASIDE) instanceof List<?> checks
                 ? checks.stream().map(String::valueOf).collect(ImmutableSet.toImmutableSet())
@@ -123,17 +112,17 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
         return Results.of(fields);
     }
 
-    /** Whether the file has a hash. Without one, nothing shows whether it was modified. */
+    /// Whether the file has a hash. Without one, nothing shows whether it was modified.
     public boolean isHashed() {
         return fields.containsKey("sha256");
     }
 
-    /** Whether its hash proves that the file was modified. */
+    /// Whether its hash proves that the file was modified.
     public boolean isModified() {
         return (isHashed() || origin.isAlwaysHashed()) && !RunRecord.isIntact(text);
     }
 
-    /** Whether the record has random faults, and is of a release up to 0.7.0. */
+    /// Whether the record has random faults, and is of a release up to 0.7.0.
     public boolean predatesChaosEditions() {
         return DefinitionMigration.lacks(definition(), "chaos", "edition");
     }

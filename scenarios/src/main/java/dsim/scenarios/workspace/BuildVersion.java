@@ -5,12 +5,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** The version of this build, read from a resource that the build generates. */
+/// The version of this build, read from a resource that the build generates.
 public final class BuildVersion {
 
     private BuildVersion() {}
 
-    /** The version number, such as {@code 0.1.0}. */
+    /// The version number, such as `0.1.0`.
     public static String number() {
         Properties properties = new Properties();
         try (InputStream resource = BuildVersion.class.getResourceAsStream("version.properties")) {

@@ -21,14 +21,12 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
 
-/**
- * Identifies a build of the program by a hash of the checksums of its files. Distinguishes builds of the same version.
- */
+/// Identifies a build of the program by a hash of the checksums of its files. Distinguishes builds of the same version.
 public final class CodeFingerprint {
 
     private static final int DIGITS = 16;
 
-    /** The hash of the jar or folder that a class was loaded from, computed once. */
+    /// The hash of the jar or folder that a class was loaded from, computed once.
     private static final ClassValue<HashCode> HOME_HASHES = new ClassValue<>() {
         @Override
         protected HashCode computeValue(Class<?> type) {
@@ -38,7 +36,7 @@ public final class CodeFingerprint {
 
     private CodeFingerprint() {}
 
-    /** The version, and a hash over the jars and folders that this program and its algorithms run from. */
+    /// The version, and a hash over the jars and folders that this program and its algorithms run from.
     public static Build of(AlgorithmRegistry algorithms) {
         Hasher hasher = Hashing.sha256().newHasher();
         classByHome(algorithms)
@@ -72,14 +70,14 @@ public final class CodeFingerprint {
         return checksum.getValue();
     }
 
-    /** Where the directory of a jar begins, which has the checksums of all entries; 0 if the jar has an unusual end. */
+    /// Where the directory of a jar begins, which has the checksums of all entries; 0 if the jar has an unusual end.
     private static long directoryOffset(FileChannel jar) throws IOException {
         ByteBuffer end = ByteBuffer.allocate(ZipFile.ENDHDR).order(ByteOrder.LITTLE_ENDIAN);
         jar.read(end, Math.max(0, jar.size() - ZipFile.ENDHDR));
         return end.getInt(0) == ZipFile.ENDSIG ? Math.max(0, end.getInt(ZipFile.ENDOFF)) : 0;
     }
 
-    /** The jars and folders that this program and its algorithms run from, the program first. */
+    /// The jars and folders that this program and its algorithms run from, the program first.
     public static ImmutableList<Path> homes(AlgorithmRegistry algorithms) {
         return classByHome(algorithms).keySet().asList();
     }
@@ -89,7 +87,7 @@ public final class CodeFingerprint {
                 .collect(ImmutableMap.toImmutableMap(CodeFingerprint::home, type -> type, (first, _) -> first));
     }
 
-    /** The jar or directory that contains a class. */
+    /// The jar or directory that contains a class.
     public static Path home(Class<?> type) {
         try {
             return Path.of(

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 
-/** An input file named on the command line; {@code -} is standard input. */
+/// An input file named on the command line; `-` is standard input.
 public final class InputFile implements dsim.algorithm.InputFile {
 
     private final Workspace workspace;
@@ -24,19 +24,17 @@ public final class InputFile implements dsim.algorithm.InputFile {
     private final int mebibytesMax;
     private final String sense;
 
-    /** The content, read only once because the file may be a pipe. */
+    /// The content, read only once because the file may be a pipe.
     private final Supplier<byte[]> content = Suppliers.memoize(this::read);
 
     private Optional<String> summary = Optional.empty();
 
-    /**
-     * Creates an input file. It is read on demand.
-     *
-     * @param workspace provides the directory for relative names
-     * @param name the name as given
-     * @param mebibytesMax the maximum size of the file
-     * @param sense the expected content; completes the error message for an unreadable file
-     */
+    /// Creates an input file. It is read on demand.
+    ///
+    /// @param workspace provides the directory for relative names
+    /// @param name the name as given
+    /// @param mebibytesMax the maximum size of the file
+    /// @param sense the expected content; completes the error message for an unreadable file
     public InputFile(Workspace workspace, String name, int mebibytesMax, String sense) {
         this.workspace = workspace;
         this.name = name;
@@ -49,11 +47,9 @@ public final class InputFile implements dsim.algorithm.InputFile {
         return name;
     }
 
-    /**
-     * The content as bytes.
-     *
-     * @throws UsageException if the file does not exist, is too large or cannot be read
-     */
+    /// The content as bytes.
+    ///
+    /// @throws UsageException if the file does not exist, is too large or cannot be read
     @Override
     public byte[] bytes() {
         return content.get();
@@ -64,7 +60,7 @@ public final class InputFile implements dsim.algorithm.InputFile {
         summary = Optional.of(read);
     }
 
-    /** The reader's summary of the file. */
+    /// The reader's summary of the file.
     public Optional<String> summary() {
         return summary;
     }
@@ -93,11 +89,9 @@ public final class InputFile implements dsim.algorithm.InputFile {
         return bytes;
     }
 
-    /**
-     * Parses a file.
-     *
-     * @throws UsageException if Java has too little memory for it
-     */
+    /// Parses a file.
+    ///
+    /// @throws UsageException if Java has too little memory for it
     public static <T> T parsed(String name, Supplier<T> parser) {
         try {
             return parser.get();
@@ -106,7 +100,7 @@ public final class InputFile implements dsim.algorithm.InputFile {
         }
     }
 
-    /** The complaint about a file for which Java has too little memory. */
+    /// The complaint about a file for which Java has too little memory.
     public static String outOfMemory(String name) {
         return "'" + name + "' does not fit into memory: give Java more, such as DSIM_JAVA_OPTS=-Xmx4g";
     }
@@ -123,26 +117,22 @@ public final class InputFile implements dsim.algorithm.InputFile {
                 : Optional.empty();
     }
 
-    /**
-     * The content as text, unpacked if it is compressed with gzip.
-     *
-     * @throws UsageException if the file does not exist, is too large, cannot be read or is not valid text
-     */
+    /// The content as text, unpacked if it is compressed with gzip.
+    ///
+    /// @throws UsageException if the file does not exist, is too large, cannot be read or is not valid text
     @Override
     public String text() {
         return text(SavedText::decode);
     }
 
-    /** The content as {@link #text()} returns it, for a format that has encodings of its own. */
+    /// The content as [#text()] returns it, for a format that has encodings of its own.
     public String text(Function<byte[], String> decoder) {
         return parsed(name, () -> decoded(name, unpacked(bytes()), decoder));
     }
 
-    /**
-     * Decodes a file that has been read already.
-     *
-     * @throws UsageException if it is not valid text
-     */
+    /// Decodes a file that has been read already.
+    ///
+    /// @throws UsageException if it is not valid text
     public static String decoded(String name, byte[] bytes) {
         return decoded(name, bytes, SavedText::decode);
     }

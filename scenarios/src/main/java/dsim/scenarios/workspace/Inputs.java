@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/** The inputs of a command: its arguments, and the files that it has read. No output may replace one of these files. */
+/// The inputs of a command: its arguments, and the files that it has read. No output may replace one of these files.
 public final class Inputs {
 
     private ImmutableList<String> arguments = ImmutableList.of();
@@ -29,7 +29,7 @@ public final class Inputs {
     private final Queue<Scenario> withPrograms = new ConcurrentLinkedQueue<>();
     private final Map<Path, ResourceLoader> loaders = new ConcurrentHashMap<>();
 
-    /** Notes the arguments of the command. */
+    /// Notes the arguments of the command.
     public void given(ImmutableList<String> words) {
         arguments = words;
     }
@@ -38,30 +38,26 @@ public final class Inputs {
         return arguments;
     }
 
-    /**
-     * Loads the files that a scenario names, and notes them as inputs. The command keeps one loader, which remembers
-     * what pipes contained.
-     */
+    /// Loads the files that a scenario names, and notes them as inputs. The command keeps one loader, which remembers
+    /// what pipes contained.
     public ResourceLoader loader(Path directory) {
         return loaders.computeIfAbsent(directory, _ -> ResourceLoader.folder(directory, ImmutableMap.of(), this::read));
     }
 
-    /** Notes a file that the command reads. */
+    /// Notes a file that the command reads.
     public void read(Path file) {
         read.add(file);
     }
 
-    /** Notes a scenario whose programs the command may run. */
+    /// Notes a scenario whose programs the command may run.
     public void run(Scenario scenario) {
         if (scenario.hasPrograms()) {
             withPrograms.add(scenario);
         }
     }
 
-    /**
-     * Whether a file is the code of a program. Data files do not count, because dsim can only guess which of them a
-     * program reads.
-     */
+    /// Whether a file is the code of a program. Data files do not count, because dsim can only guess which of them a
+    /// program reads.
     public boolean isCodeOfAProgram(Path file) {
         return file.toString().matches(".*\\.(py|java|class|jar)")
                 && withPrograms.stream().flatMap(Inputs::filesOf).anyMatch(each -> isSame(each, "", file));
@@ -75,11 +71,9 @@ public final class Inputs {
         }
     }
 
-    /**
-     * Whether a file was read, or is named by an argument other than the output's.
-     *
-     * @param isNamedAsOutput whether an argument asks for the file as an output
-     */
+    /// Whether a file was read, or is named by an argument other than the output's.
+    ///
+    /// @param isNamedAsOutput whether an argument asks for the file as an output
     public boolean contain(Path file, Path directory, boolean isNamedAsOutput) {
         long mentions = arguments.stream()
                 .skip(1)
@@ -97,9 +91,7 @@ public final class Inputs {
         }
     }
 
-    /**
-     * A command line in which some words stand for an option and its value. It stays the same if it lacks that option.
-     */
+    /// A command line in which some words stand for an option and its value. It stays the same if it lacks that option.
     public static ImmutableList<String> replacing(List<String> arguments, Edit.Given given, List<String> replacement) {
         List<String> words = new ArrayList<>(arguments);
         for (List<String> written : List.of(given.words(), List.of(given.option() + "=" + given.value()))) {

@@ -9,17 +9,17 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/** Formats the reasons of I/O errors for users. */
+/// Formats the reasons of I/O errors for users.
 public final class IoErrors {
 
     private IoErrors() {}
 
-    /** The reason of the underlying exception, as the end of a sentence. */
+    /// The reason of the underlying exception, as the end of a sentence.
     public static String of(UncheckedIOException e) {
         return e.getCause() == null ? String.valueOf(e.getMessage()) : of(e.getCause());
     }
 
-    /** The reason, as the end of a sentence. */
+    /// The reason, as the end of a sentence.
     public static String of(IOException e) {
         if (e instanceof AccessDeniedException denied) {
             return "'" + denied.getFile() + "': permission denied";

@@ -8,16 +8,14 @@ import dsim.scenarios.yaml.Diagnostic;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The place in which a command works. It has neither streams nor a screen: results are returned to the command, which
- * prints them.
- */
+/// The place in which a command works. It has neither streams nor a screen: results are returned to the command, which
+/// prints them.
 public interface Workspace {
 
-    /** The working directory. */
+    /// The working directory.
     Path directory();
 
-    /** The environment variables. */
+    /// The environment variables.
     ImmutableMap<String, String> environment();
 
     AlgorithmRegistry algorithms();
@@ -26,22 +24,20 @@ public interface Workspace {
 
     Invocation call();
 
-    /** Tells the user something that is no part of the result. */
+    /// Tells the user something that is no part of the result.
     void report(String sentence);
 
-    /**
-     * Shows the user some places in a scenario.
-     *
-     * @param noun {@code problem} or {@code warning}
-     */
+    /// Shows the user some places in a scenario.
+    ///
+    /// @param noun `problem` or `warning`
     void report(List<Diagnostic> found, String noun);
 
-    /** The build of dsim and of its algorithms. */
+    /// The build of dsim and of its algorithms.
     default Build build() {
         return CodeFingerprint.of(algorithms());
     }
 
-    /** A refusal that offers another command. */
+    /// A refusal that offers another command.
     default UsageException refusal(String sentence, Iterable<String> arguments) {
         return new UsageException(
                 sentence, ImmutableList.of(call().with(arguments).toString()));

@@ -9,18 +9,16 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Formats diagnostics for the terminal: for each source their number, then each with its position, the source line, and
- * carets under the part that it concerns. Lines are of a limited width, except for long file names.
- */
+/// Formats diagnostics for the terminal: for each source their number, then each with its position, the source line,
+/// and carets under the part that it concerns. Lines are of a limited width, except for long file names.
 public final class DiagnosticFormatter {
 
     private static final int WIDTH = 100;
 
-    /** The least width for a sentence to the right of its carets; with less room, it is printed below them. */
+    /// The least width for a sentence to the right of its carets; with less room, it is printed below them.
     private static final int SENTENCE_MIN = 40;
 
-    /** The number of diagnostics printed for each source. */
+    /// The number of diagnostics printed for each source.
     private static final int SHOWN = 50;
 
     private static final String CUT = "...";
@@ -31,16 +29,14 @@ public final class DiagnosticFormatter {
         this.width = width;
     }
 
-    /**
-     * Formats diagnostics. The result ends with a line end; it is empty if there are none.
-     *
-     * @param noun the word for one of them, such as {@code warning}
-     */
+    /// Formats diagnostics. The result ends with a line end; it is empty if there are none.
+    ///
+    /// @param noun the word for one of them, such as `warning`
     public static String of(Collection<Diagnostic> problems, String noun) {
         return of(problems, noun, WIDTH);
     }
 
-    /** Formats problems as {@link #of(Collection, String)} does, for lines of any width. */
+    /// Formats problems as [#of(Collection, String)] does, for lines of any width.
     public static String of(Collection<Diagnostic> problems, String noun, int width) {
         DiagnosticFormatter formatter = new DiagnosticFormatter(width);
         ImmutableListMultimap<String, Diagnostic> byOrigin =
@@ -100,7 +96,7 @@ public final class DiagnosticFormatter {
         }
     }
 
-    /** Wraps a sentence at a width; all lines but the first are indented by the margin. */
+    /// Wraps a sentence at a width; all lines but the first are indented by the margin.
     private static String wrapped(String sentence, int width, String margin) {
         StringBuilder lines = new StringBuilder();
         int used = 0;
@@ -120,13 +116,11 @@ public final class DiagnosticFormatter {
         return lines.append('\n').toString();
     }
 
-    /**
-     * The part of the source line around a position that fits into the width.
-     *
-     * @param line without indentation and dashes; with the lines before it since the bracket around the place opened
-     * @param indent the number of characters before the position
-     * @param length the number of characters marked with carets
-     */
+    /// The part of the source line around a position that fits into the width.
+    ///
+    /// @param line without indentation and dashes; with the lines before it since the bracket around the place opened
+    /// @param indent the number of characters before the position
+    /// @param length the number of characters marked with carets
     private record Excerpt(String line, int indent, int length) {
 
         static Excerpt of(SourceRange place, int room) {
@@ -168,7 +162,7 @@ public final class DiagnosticFormatter {
             return text.codePointCount(0, text.length());
         }
 
-        /** Replaces control characters; the length stays the same. */
+        /// Replaces control characters; the length stays the same.
         private static String printable(String text) {
             return text.codePoints()
                     .map(c -> Character.isISOControl(c) || Character.getType(c) == Character.FORMAT ? ' ' : c)
@@ -176,7 +170,7 @@ public final class DiagnosticFormatter {
                     .toString();
         }
 
-        /** The width of the list dashes before a position. */
+        /// The width of the list dashes before a position.
         private static int dashes(int[] line, int before) {
             int dashes = 0;
             while (dashes + 1 < before && line[dashes] == '-' && line[dashes + 1] == ' ') {

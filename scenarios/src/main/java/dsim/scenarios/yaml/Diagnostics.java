@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects the errors and warnings about a scenario, without duplicates. */
+/// Collects the errors and warnings about a scenario, without duplicates.
 public final class Diagnostics {
 
     private final List<Source> origins = new ArrayList<>();
@@ -15,12 +15,12 @@ public final class Diagnostics {
     private final Set<Diagnostic> mistakes = new LinkedHashSet<>();
     private final Set<Diagnostic> warnings = new LinkedHashSet<>();
 
-    /** Sources are reported in the order in which they are added here. */
+    /// Sources are reported in the order in which they are added here.
     public void open(Source origin) {
         origins.add(origin);
     }
 
-    /** Reports a mistake once, even if the keys that share it through a YAML alias suggest different corrections. */
+    /// Reports a mistake once, even if the keys that share it through a YAML alias suggest different corrections.
     public void problem(SourceRange place, String sentence) {
         String withoutSuggestion = sentence.replaceFirst(" Did you mean .*", "");
         if (mistakes.add(new Diagnostic(place, withoutSuggestion))) {
@@ -28,7 +28,7 @@ public final class Diagnostics {
         }
     }
 
-    /** Reports values of a mapping that do not fit together. */
+    /// Reports values of a mapping that do not fit together.
     public void conflict(SourceRange mapping, String sentence) {
         problems.add(new Diagnostic(mapping, ended(sentence), true));
     }
@@ -41,12 +41,12 @@ public final class Diagnostics {
         return problems.isEmpty();
     }
 
-    /** The problems, in the order of their places in the files. */
+    /// The problems, in the order of their places in the files.
     public ImmutableList<Diagnostic> problems() {
         return inOrder(problems);
     }
 
-    /** The warnings, in the order of their places in the files. */
+    /// The warnings, in the order of their places in the files.
     public ImmutableList<Diagnostic> warnings() {
         return inOrder(warnings);
     }

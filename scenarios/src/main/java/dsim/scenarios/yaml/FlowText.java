@@ -3,10 +3,10 @@ package dsim.scenarios.yaml;
 import dsim.reports.print.JsonPrinter;
 import java.util.stream.Collectors;
 
-/** Formats a tree in one line, in the flow style of YAML. */
+/// Formats a tree in one line, in the flow style of YAML.
 public final class FlowText {
 
-    /** Characters that a plain scalar may contain besides letters and digits; some of them not at its beginning. */
+    /// Characters that a plain scalar may contain besides letters and digits; some of them not at its beginning.
     private static final String INSIDE = "_./+-% ()>#";
 
     private static final String FIRST = "_./+-";
@@ -26,11 +26,9 @@ public final class FlowText {
         };
     }
 
-    /**
-     * Formats a text, quoted where necessary.
-     *
-     * @param quoted whether it was quoted in the source, so that it is a text even if it looks like null
-     */
+    /// Formats a text, quoted where necessary.
+    ///
+    /// @param quoted whether it was quoted in the source, so that it is a text even if it looks like null
     public static String scalar(String text, boolean quoted) {
         boolean isNothing = text.isEmpty() || text.equals("~") || text.equals("null");
         if (isNothing) {

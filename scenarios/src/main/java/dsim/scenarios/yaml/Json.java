@@ -7,7 +7,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Builds JSON Schema, and the JSON form of YAML, from maps and lists. */
+/// Builds JSON Schema, and the JSON form of YAML, from maps and lists.
 public final class Json {
 
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,40}(\\.[0-9]{1,40})?");
@@ -31,12 +31,12 @@ public final class Json {
         return ImmutableMap.of("anyOf", ImmutableList.copyOf(schemas));
     }
 
-    /** The schema of a string that matches a whole pattern. */
+    /// The schema of a string that matches a whole pattern.
     public static ImmutableMap<String, Object> text(String pattern) {
         return ImmutableMap.of("type", "string", "pattern", "^(?:" + pattern + ")$");
     }
 
-    /** Converts a tree to JSON values by the core schema of YAML 1.2. */
+    /// Converts a tree to JSON values by the core schema of YAML 1.2.
     public static Object of(Tree tree) {
         return switch (tree) {
             case Tree.Leaf leaf -> leaf.quoted() ? leaf.text() : plain(leaf.text());

@@ -4,19 +4,19 @@ import com.google.common.collect.ImmutableMap;
 import dsim.reports.print.PlainText;
 import java.util.Map;
 
-/** Prints a scenario as YAML. */
+/// Prints a scenario as YAML.
 public final class ResolvedText {
 
     private static final String INDENT = "  ";
 
-    /** The column of comments, unless the line is longer. */
+    /// The column of comments, unless the line is longer.
     private static final int COMMENT = 44;
 
     private final StringBuilder text = new StringBuilder();
 
     private final boolean saysSources;
 
-    /** Parts that fit into this width are printed in one line. */
+    /// Parts that fit into this width are printed in one line.
     private final int widthMax;
 
     private ResolvedText(boolean saysSources, int widthMax) {
@@ -28,12 +28,12 @@ public final class ResolvedText {
         return new ResolvedText(false, 0).print(scenario);
     }
 
-    /** Prints each value with a comment that names its source. */
+    /// Prints each value with a comment that names its source.
     public static String withSources(Tree.Mapping scenario) {
         return new ResolvedText(true, 0).print(scenario);
     }
 
-    /** Prints compactly: parts that fit are in one line. */
+    /// Prints compactly: parts that fit are in one line.
     public static String compact(Tree.Mapping scenario) {
         return new ResolvedText(false, PlainText.WIDTH - 2).print(scenario);
     }
@@ -43,7 +43,7 @@ public final class ResolvedText {
         return text.toString();
     }
 
-    /** The source of each value, by its path. */
+    /// The source of each value, by its path.
     public static ImmutableMap<String, SourceRange> sources(Tree.Mapping scenario) {
         ImmutableMap.Builder<String, SourceRange> sources = ImmutableMap.builder();
         sources(scenario, "", sources);
@@ -63,12 +63,10 @@ public final class ResolvedText {
         }
     }
 
-    /**
-     * Prints keys with values.
-     *
-     * @param first the indentation of the first key
-     * @param rest the indentation of the other keys
-     */
+    /// Prints keys with values.
+    ///
+    /// @param first the indentation of the first key
+    /// @param rest the indentation of the other keys
     private void mapping(Tree.Mapping mapping, String first, String rest) {
         String indent = first;
         for (Map.Entry<String, Tree.Mapping.Entry> entry : mapping.entries().entrySet()) {

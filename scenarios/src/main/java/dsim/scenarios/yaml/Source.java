@@ -4,19 +4,19 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import java.util.regex.Pattern;
 
-/** A text with values of a scenario: a file, an option, a variable. */
+/// A text with values of a scenario: a file, an option, a variable.
 public final class Source {
 
     public enum Kind {
-        /** A scenario file, or one that it includes. */
+        /// A scenario file, or one that it includes.
         FILE,
-        /** An environment variable. */
+        /// An environment variable.
         ENVIRONMENT,
-        /** A command-line option. */
+        /// A command-line option.
         COMMAND_LINE,
-        /** A scenario that a Java builder wrote. */
+        /// A scenario that a Java builder wrote.
         JAVA,
-        /** The default of the format or of an algorithm. */
+        /// The default of the format or of an algorithm.
         DEFAULT
     }
 
@@ -54,11 +54,9 @@ public final class Source {
         return new Source(Kind.JAVA, name, text);
     }
 
-    /**
-     * The source of a default value.
-     *
-     * @param key the key and the place of its declaration
-     */
+    /// The source of a default value.
+    ///
+    /// @param key the key and the place of its declaration
     public static Source byDefault(String key, String text) {
         return new Source(Kind.DEFAULT, "default of " + key, text);
     }
@@ -67,27 +65,27 @@ public final class Source {
         return kind;
     }
 
-    /** The name in diagnostics: the file as it was given, or a description such as {@code command line}. */
+    /// The name in diagnostics: the file as it was given, or a description such as `command line`.
     public String name() {
         return name;
     }
 
-    /** The whole text. */
+    /// The whole text.
     public String text() {
         return text;
     }
 
-    /** A line; the first is 1. */
+    /// A line; the first is 1.
     String line(int number) {
         return lines.get(number - 1);
     }
 
-    /** The length of a line in characters. */
+    /// The length of a line in characters.
     public int columns(int number) {
         return columns[number - 1];
     }
 
-    /** The number of lines, at least 1. */
+    /// The number of lines, at least 1.
     public int lines() {
         return lines.size();
     }

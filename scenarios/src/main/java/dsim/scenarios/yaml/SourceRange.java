@@ -1,22 +1,20 @@
 package dsim.scenarios.yaml;
 
-/**
- * A range within a line of a {@link Source}.
- *
- * @param origin the text
- * @param opening the line, from 1, on which the outermost bracket around it opens; {@code line} if there is none
- * @param line from 1
- * @param column in characters, from 1
- * @param length in characters, at least 1
- */
+/// A range within a line of a [Source].
+///
+/// @param origin the text
+/// @param opening the line, from 1, on which the outermost bracket around it opens; `line` if there is none
+/// @param line from 1
+/// @param column in characters, from 1
+/// @param length in characters, at least 1
 public record SourceRange(Source origin, int opening, int line, int column, int length) {
 
-    /** The first characters of a text. */
+    /// The first characters of a text.
     public static SourceRange beginningOf(Source origin) {
         return new SourceRange(origin, 1, 1, 1, 1);
     }
 
-    /** Whether this range lies within another. */
+    /// Whether this range lies within another.
     public boolean isWithin(SourceRange other) {
         return origin == other.origin
                 && line == other.line
@@ -24,7 +22,7 @@ public record SourceRange(Source origin, int opening, int line, int column, int 
                 && column + length <= other.column + other.length;
     }
 
-    /** The position as diagnostics print it, such as {@code base.yaml:4}, {@code --set seed=7} or {@code default}. */
+    /// The position as diagnostics print it, such as `base.yaml:4`, `--set seed=7` or `default`.
     @Override
     public String toString() {
         return switch (origin.kind()) {

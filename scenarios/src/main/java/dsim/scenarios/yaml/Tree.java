@@ -10,33 +10,31 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The syntax tree of a scenario. Each part has its position in the source. Decoding a scenario adds the defaults. */
+/// The syntax tree of a scenario. Each part has its position in the source. Decoding a scenario adds the defaults.
 public sealed interface Tree {
 
-    /** The position in the source. For a mapping or a list, this is the position of its key. */
+    /// The position in the source. For a mapping or a list, this is the position of its key.
     SourceRange place();
 
-    /** A noun phrase for diagnostics: the text in quotes, or a word such as {@code a list}. */
+    /// A noun phrase for diagnostics: the text in quotes, or a word such as `a list`.
     String noun();
 
-    /** A deep copy. */
+    /// A deep copy.
     Tree copy();
 
-    /**
-     * A scalar.
-     *
-     * @param quoted whether it was written in quotes or as a block
-     */
+    /// A scalar.
+    ///
+    /// @param quoted whether it was written in quotes or as a block
     record Leaf(SourceRange place, String text, boolean quoted) implements Tree {
 
         private static final int QUOTED = 60;
 
-        /** Whether this is YAML's null. */
+        /// Whether this is YAML's null.
         public boolean isNothing() {
             return !quoted && (text.isEmpty() || text.equals("~") || text.equals("null"));
         }
 
-        /** The beginning of the first line, short enough for a diagnostic. */
+        /// The beginning of the first line, short enough for a diagnostic.
         private String beginning() {
             String line = text.lines().findFirst().orElse("");
             int end = line.offsetByCodePoints(0, Math.min(QUOTED, line.codePointCount(0, line.length())));
@@ -54,10 +52,10 @@ public sealed interface Tree {
         }
     }
 
-    /** A mapping, in the order of the source. */
+    /// A mapping, in the order of the source.
     final class Mapping implements Tree {
 
-        /** The position of a key, and its value. */
+        /// The position of a key, and its value.
         public record Entry(SourceRange key, Tree value) {}
 
         private SourceRange place;
@@ -78,17 +76,17 @@ public sealed interface Tree {
             return "a mapping";
         }
 
-        /** Sets the complete source range, once it is known. */
+        /// Sets the complete source range, once it is known.
         void setPlace(SourceRange whole) {
             place = whole;
         }
 
-        /** Records a key that is not known here. */
+        /// Records a key that is not known here.
         public void isUnknown(String key) {
             unknown.add(key);
         }
 
-        /** Whether an unknown key looks like a misspelling of this one. */
+        /// Whether an unknown key looks like a misspelling of this one.
         public boolean isMisspelt(String key) {
             return unknown.stream()
                     .anyMatch(word -> word.startsWith(key)
@@ -103,22 +101,22 @@ public sealed interface Tree {
             return Optional.ofNullable(entries.get(key)).map(Entry::value);
         }
 
-        /** The text of a key's value, if that is a scalar. */
+        /// The text of a key's value, if that is a scalar.
         public Optional<String> text(String key) {
             return value(key).filter(Leaf.class::isInstance).map(leaf -> ((Leaf) leaf).text());
         }
 
-        /** A key's value, if that is a mapping. */
+        /// A key's value, if that is a mapping.
         public Optional<Mapping> mapping(String key) {
             return value(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
         }
 
-        /** The text of a key within a section, such as {@code latency} in {@code network}. */
+        /// The text of a key within a section, such as `latency` in `network`.
         public Optional<String> text(String section, String key) {
             return mapping(section).flatMap(inner -> inner.text(key));
         }
 
-        /** The mappings directly within a key's value: by their keys, or by their indexes in a list. */
+        /// The mappings directly within a key's value: by their keys, or by their indexes in a list.
         public Map<String, Mapping> mappingsIn(String key) {
             Tree section = value(key).orElse(null);
             Map<String, Tree> parts = new LinkedHashMap<>();
@@ -131,13 +129,13 @@ public sealed interface Tree {
             return Maps.transformValues(parts, part -> (Mapping) part);
         }
 
-        /** The position of a key, or of the mapping if it lacks the key. */
+        /// The position of a key, or of the mapping if it lacks the key.
         public SourceRange keyPlace(String key) {
             Entry entry = entries.get(key);
             return entry == null ? place : entry.key();
         }
 
-        /** The position of a key's value, or of the mapping if it lacks the key. */
+        /// The position of a key's value, or of the mapping if it lacks the key.
         public SourceRange valuePlace(String key) {
             return value(key).map(Tree::place).orElse(place);
         }
@@ -150,7 +148,7 @@ public sealed interface Tree {
             entries.remove(key);
         }
 
-        /** Moves these keys to the front, in this order. */
+        /// Moves these keys to the front, in this order.
         public void sort(List<String> keys) {
             Map<String, Entry> sorted = new LinkedHashMap<>();
             for (String key : keys) {
@@ -163,7 +161,7 @@ public sealed interface Tree {
             entries = sorted;
         }
 
-        /** Overrides entries with the entries of another mapping. Mappings in both are merged. */
+        /// Overrides entries with the entries of another mapping. Mappings in both are merged.
         public void putAll(Mapping other) {
             other.entries.forEach((key, entry) -> {
                 Optional<Tree> mine = value(key);
@@ -198,7 +196,7 @@ public sealed interface Tree {
             this.place = place;
         }
 
-        /** Creates a list of these items. */
+        /// Creates a list of these items.
         public static Listing of(SourceRange place, List<Tree> items) {
             Listing listing = new Listing(place);
             listing.items.addAll(items);
@@ -215,7 +213,7 @@ public sealed interface Tree {
             return "a list";
         }
 
-        /** Sets the complete source range, once it is known. */
+        /// Sets the complete source range, once it is known.
         void setPlace(SourceRange whole) {
             place = whole;
         }

@@ -7,17 +7,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * A value in which two trees differ. The order of keys, quotes and positions do not count.
- *
- * @param path such as {@code network.loss}
- */
+/// A value in which two trees differ. The order of keys, quotes and positions do not count.
+///
+/// @param path such as `network.loss`
 public record TreeDifference(String path, Optional<Tree> found, Optional<Tree> wanted) {
 
-    /** A value can be a whole table of prices. */
+    /// A value can be a whole table of prices.
     private static final int SHOWN_MAX = 200;
 
-    /** All differences, in the order of the keys. */
+    /// All differences, in the order of the keys.
     public static List<TreeDifference> between(Tree.Mapping found, Tree.Mapping wanted) {
         return below("", Optional.of(found), Optional.of(wanted)).toList();
     }
@@ -37,7 +35,7 @@ public record TreeDifference(String path, Optional<Tree> found, Optional<Tree> w
                 : Stream.of(new TreeDifference(path, found, wanted));
     }
 
-    /** The difference in words, such as {@code network.loss is 1% instead of absent}. */
+    /// The difference in words, such as `network.loss is 1% instead of absent`.
     @Override
     public String toString() {
         return path + " is " + text(found) + " instead of " + text(wanted);

@@ -7,10 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The path of a value in a scenario, such as {@code nodes.p.count} or {@code faults[0].at}, also written
- * {@code faults.0.at}.
- */
+/// The path of a value in a scenario, such as `nodes.p.count` or `faults[0].at`, also written `faults.0.at`.
 public final class TreePath {
 
     private static final String KEY = "[^.\\[\\]=\\s]+";
@@ -20,13 +17,11 @@ public final class TreePath {
     private static final int LENGTH = 200;
     private static final Pattern STEP = Pattern.compile(INDEX + "|" + KEY);
 
-    /**
-     * One step of a path.
-     *
-     * @param key the key in a mapping, or the index in brackets
-     * @param index the index in a list, or -1
-     * @param place the position of the step in the source
-     */
+    /// One step of a path.
+    ///
+    /// @param key the key in a mapping, or the index in brackets
+    /// @param index the index in a list, or -1
+    /// @param place the position of the step in the source
     private record Step(String key, int index, SourceRange place) {}
 
     private final ImmutableList<Step> steps;
@@ -35,12 +30,10 @@ public final class TreePath {
         this.steps = steps;
     }
 
-    /**
-     * Parses a path.
-     *
-     * @param place the position of its first character
-     * @return empty if the text is no path
-     */
+    /// Parses a path.
+    ///
+    /// @param place the position of its first character
+    /// @return empty if the text is no path
     public static Optional<TreePath> parse(String text, SourceRange place) {
         if (text.length() > LENGTH || !PATH.matcher(text).matches()) {
             return Optional.empty();
@@ -54,7 +47,7 @@ public final class TreePath {
         return Optional.of(new TreePath(steps.build()));
     }
 
-    /** A path of keys, whose errors all point at one place. */
+    /// A path of keys, whose errors all point at one place.
     public static TreePath of(List<String> keys, SourceRange place) {
         return new TreePath(
                 keys.stream().map(key -> new Step(key, -1, place)).collect(ImmutableList.toImmutableList()));
@@ -69,20 +62,18 @@ public final class TreePath {
                 text.codePointCount(from, to));
     }
 
-    /** The first key. */
+    /// The first key.
     public String first() {
         return steps.getFirst().key();
     }
 
-    /**
-     * Sets a value in a scenario and creates missing mappings on the way; an empty value removes the entry. The index
-     * after the last entry of a list appends.
-     */
+    /// Sets a value in a scenario and creates missing mappings on the way; an empty value removes the entry. The index
+    /// after the last entry of a list appends.
     public void put(Tree.Mapping scenario, Optional<Tree> value, Diagnostics diagnostics) {
         put(Optional.of(scenario), 0, value, diagnostics);
     }
 
-    /** Replaces or removes an existing value. */
+    /// Replaces or removes an existing value.
     private Optional<Tree> put(Optional<Tree> now, int depth, Optional<Tree> value, Diagnostics diagnostics) {
         if (depth == steps.size()) {
             return value;
@@ -119,7 +110,7 @@ public final class TreePath {
         return Optional.of(mapping);
     }
 
-    /** A name such as {@code p2} is probably a member of the group {@code p}. */
+    /// A name such as `p2` is probably a member of the group `p`.
     private String groupHint(String name, Set<String> groups) {
         String group = name.replaceFirst("[0-9]+$", "");
         if (!groups.contains(group)) {
@@ -132,7 +123,7 @@ public final class TreePath {
                         + ", or give the node a group of its own.";
     }
 
-    /** Whether this is the path of a group's setting, other than those that define the group. */
+    /// Whether this is the path of a group's setting, other than those that define the group.
     private boolean isAboutGroupThatRuns() {
         return steps.size() > 2
                 && first().equals("nodes")
@@ -163,7 +154,7 @@ public final class TreePath {
         return now;
     }
 
-    /** Whether a path names the same value as another path, or a mapping or a list around that value. */
+    /// Whether a path names the same value as another path, or a mapping or a list around that value.
     public static boolean contains(String outer, String inner) {
         return inner.equals(outer) || inner.startsWith(outer + ".") || inner.startsWith(outer + "[");
     }

@@ -6,12 +6,12 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import java.util.Optional;
 
-/** Reads YAML values that are separated by commas on a command line. */
+/// Reads YAML values that are separated by commas on a command line.
 public final class ValueList {
 
     private ValueList() {}
 
-    /** Returns each value in the flow style, or an empty list if the text is malformed. */
+    /// Returns each value in the flow style, or an empty list if the text is malformed.
     public static ImmutableList<String> split(String text) {
         return read("[" + text + "]")
                 .filter(Tree.Listing.class::isInstance)
@@ -19,10 +19,7 @@ public final class ValueList {
                 .orElseGet(() -> oneByOne(text));
     }
 
-    /**
-     * YAML allows brackets in a string without quotes, as in <code>peer.py {n}</code>, but not if the string is in a
-     * list.
-     */
+    /// YAML allows brackets in a string without quotes, as in `peer.py {n}`, but not if the string is in a list.
     private static ImmutableList<String> oneByOne(String text) {
         ImmutableList.Builder<String> values = ImmutableList.builder();
         String begun = "";

@@ -6,15 +6,13 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 
-/**
- * An error in the YAML syntax, in plain words.
- *
- * @param mark its position
- * @param sentence the message
- */
+/// An error in the YAML syntax, in plain words.
+///
+/// @param mark its position
+/// @param sentence the message
 record YamlMistake(Optional<Mark> mark, String sentence) {
 
-    /** Translates a parser error. The parser often notices an error far behind its cause. */
+    /// Translates a parser error. The parser often notices an error far behind its cause.
     static YamlMistake of(MarkedYamlEngineException e) {
         String problem = e.getProblem();
         String context = Optional.ofNullable(e.getContext()).orElse("");

@@ -27,21 +27,19 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/**
- * Parses YAML 1.2 to a {@link Tree}. Accepts plain data only: one document, unique keys that are scalars, no tags, at
- * most {@value #DEPTH} levels. An alias is replaced by a copy of its anchor's value; all copies together have at most
- * {@value #COPIES} values.
- */
+/// Parses YAML 1.2 to a [Tree]. Accepts plain data only: one document, unique keys that are scalars, no tags, at most
+/// {@value #DEPTH} levels. An alias is replaced by a copy of its anchor's value; all copies together have at most
+/// {@value #COPIES} values.
 public final class YamlText {
 
     private static final int DEPTH = 32;
 
     private static final int COPIES = 100_000;
 
-    /** The parser copies a token whenever it refills its buffer, so that a small one makes long tokens slow. */
+    /// The parser copies a token whenever it refills its buffer, so that a small one makes long tokens slow.
     private static final int BUFFER_MAX = 1 << 20;
 
-    /** Tabs between tokens, which YAML allows and the parser does not. */
+    /// Tabs between tokens, which YAML allows and the parser does not.
     private static final Pattern SEPARATING_TABS = Pattern.compile("(?m)(?<=[-:,])[ \t]++|(?<![ \t])[ \t]++(?=#|$)");
 
     private static final String MERGE = "<<";
@@ -53,23 +51,23 @@ public final class YamlText {
     private final Source origin;
     private final String yaml;
 
-    /** The number of characters before the YAML in the first line of the source. */
+    /// The number of characters before the YAML in the first line of the source.
     private final int columnsBefore;
 
     private final Diagnostics diagnostics;
 
-    /** The open mappings and lists, innermost first. */
+    /// The open mappings and lists, innermost first.
     private final Deque<Open> open = new ArrayDeque<>();
 
-    /** The anchored values that are complete. */
+    /// The anchored values that are complete.
     private final Map<String, Tree> anchors = new LinkedHashMap<>();
 
     private Optional<Tree> root = Optional.empty();
 
-    /** The number of values copied for aliases. */
+    /// The number of values copied for aliases.
     private int copies;
 
-    /** An open mapping or list. */
+    /// An open mapping or list.
     private static final class Open {
         private final Tree container;
         private final SourceRange start;
@@ -78,7 +76,7 @@ public final class YamlText {
         private final Optional<String> anchor;
         private Optional<Tree.Leaf> key = Optional.empty();
 
-        /** The key of the value that was read last. */
+        /// The key of the value that was read last.
         private Optional<Tree.Leaf> lastKey = Optional.empty();
 
         private boolean isKeyNext = true;
@@ -92,7 +90,7 @@ public final class YamlText {
         }
     }
 
-    /** Aborts the parse after an error that has been reported. */
+    /// Aborts the parse after an error that has been reported.
     private static final class Unreadable extends Exception {
         private static final long serialVersionUID = 1;
     }
@@ -104,21 +102,17 @@ public final class YamlText {
         this.diagnostics = diagnostics;
     }
 
-    /**
-     * Parses a text.
-     *
-     * @return empty if the text is invalid YAML, which is reported, or has no content
-     */
+    /// Parses a text.
+    ///
+    /// @return empty if the text is invalid YAML, which is reported, or has no content
     public static Optional<Tree> read(Source origin, Diagnostics diagnostics) {
         return new YamlText(origin, origin.text(), 0, diagnostics).read();
     }
 
-    /**
-     * Parses the end of a text.
-     *
-     * @param end the end of the first line, and all lines after it
-     * @return empty if the text is invalid YAML, which is reported, or has no content
-     */
+    /// Parses the end of a text.
+    ///
+    /// @param end the end of the first line, and all lines after it
+    /// @return empty if the text is invalid YAML, which is reported, or has no content
     public static Optional<Tree> readEnd(Source origin, String end, Diagnostics diagnostics) {
         int before = origin.text().length() - end.length();
         return new YamlText(origin, end, origin.text().codePointCount(0, before), diagnostics).read();
@@ -211,7 +205,7 @@ public final class YamlText {
         return event.getAnchor().map(Anchor::getValue);
     }
 
-    /** The position of a scalar's text, without its anchor. */
+    /// The position of a scalar's text, without its anchor.
     private SourceRange placeBehindAnchor(ScalarEvent scalar) {
         SourceRange place = place(scalar);
         int before = anchor(scalar).map(name -> name.length() + 2).orElse(0);
@@ -221,7 +215,7 @@ public final class YamlText {
                         origin, place.opening(), place.line(), place.column() + before, place.length() - before);
     }
 
-    /** A copy of an alias's value. */
+    /// A copy of an alias's value.
     private Tree copy(AliasEvent alias) throws Unreadable {
         String name = alias.getAlias().getValue();
         Tree named = anchors.get(name);
@@ -237,7 +231,7 @@ public final class YamlText {
         return named.copy();
     }
 
-    /** Counts the values of a tree, and reports one that would be nested too deeply. */
+    /// Counts the values of a tree, and reports one that would be nested too deeply.
     private int values(Tree tree, AliasEvent alias, int depth) throws Unreadable {
         int values = 1;
         if (!(tree instanceof Tree.Leaf) && depth == DEPTH) {
@@ -254,7 +248,7 @@ public final class YamlText {
         return values;
     }
 
-    /** The position of a mapping or list: in brackets and without a key, the range between its brackets. */
+    /// The position of a mapping or list: in brackets and without a key, the range between its brackets.
     private void end(Event event) {
         Open ended = open.pop();
         if (ended.container instanceof Tree.Mapping mapping) {
@@ -278,10 +272,8 @@ public final class YamlText {
         }
     }
 
-    /**
-     * Replaces a merge key by the entries of its mappings. The mapping's own keys take precedence, and then the keys of
-     * earlier mappings.
-     */
+    /// Replaces a merge key by the entries of its mappings. The mapping's own keys take precedence, and then the keys
+    /// of earlier mappings.
     private void merge(Tree merged, Tree.Mapping into) {
         SourceRange key = into.keyPlace(MERGE);
         into.remove(MERGE);
@@ -329,9 +321,7 @@ public final class YamlText {
         throw new Unreadable();
     }
 
-    /**
-     * Whether a key without a value belongs to the value before it: in brackets, {@code 1,5s} is split at its comma.
-     */
+    /// Whether a key without a value belongs to the value before it: in brackets, `1,5s` is split at its comma.
     private static boolean isSplit(Tree.Mapping mapping, Tree.Leaf lastKey, Tree.Leaf key, Tree value) {
         return value instanceof Tree.Leaf nothing
                 && nothing.isNothing()
@@ -343,7 +333,7 @@ public final class YamlText {
                         == key.place().column();
     }
 
-    /** Joins a value that was split by a comma. */
+    /// Joins a value that was split by a comma.
     private void lengthen(Tree.Mapping mapping, Tree.Leaf key, Tree.Leaf end) {
         SourceRange begin = mapping.valuePlace(key.text());
         int length = end.place().column() + end.place().length() - begin.column();
@@ -384,18 +374,18 @@ public final class YamlText {
                 .orElse(SourceRange.beginningOf(origin));
     }
 
-    /** A position without its opening bracket, which is unknown after a syntax error. */
+    /// A position without its opening bracket, which is unknown after a syntax error.
     private static SourceRange alone(SourceRange place) {
         return new SourceRange(place.origin(), place.line(), place.line(), place.column(), place.length());
     }
 
-    /** The position of a character that is not allowed. */
+    /// The position of a character that is not allowed.
     private SourceRange at(int position) {
         Source before = Source.file("", yaml.substring(0, yaml.offsetByCodePoints(0, position)));
         return at(before.lines(), before.columns(before.lines()) + 1);
     }
 
-    /** The position of a character. A position after the last line becomes the end of that line. */
+    /// The position of a character. A position after the last line becomes the end of that line.
     private SourceRange at(int line, int column) {
         int inside = Math.min(line, origin.lines());
         int behind = origin.columns(inside) + 1;
@@ -418,7 +408,7 @@ public final class YamlText {
         return Math.min(opening, line);
     }
 
-    /** Parses a mapping that dsim has printed; empty if the text is anything else. */
+    /// Parses a mapping that dsim has printed; empty if the text is anything else.
     public static Optional<Tree.Mapping> mapping(String yaml) {
         return read(Source.java("definition", yaml), new Diagnostics())
                 .filter(Tree.Mapping.class::isInstance)

@@ -31,10 +31,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * The time for one update on an exchange like Binance, with 1,400 pairs and a fee of 0.1 %. The detector's search and JGraphT's
- * Bellman–Ford cover cycles of any length. The scan covers only the triangles of the updated pair.
- */
+/// The time for one update on an exchange like Binance, with 1,400 pairs and a fee of 0.1 %. The detector's search and
+/// JGraphT's Bellman–Ford cover cycles of any length. The scan covers only the triangles of the updated pair.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -50,7 +48,7 @@ public class ArbitrageBenchmark {
     private static final int HUBS = 4;
     private static final double FEE = 0.001;
 
-    /** A new price, with the currencies that form a triangle with its pair. */
+    /// A new price, with the currencies that form a triangle with its pair.
     private record Change(int base, int in, ImmutableIntArray thirds, Ticker ticker) {}
 
     private final QuoteBoard board = new QuoteBoard(new ArbitrageConfig(
@@ -74,7 +72,8 @@ public class ArbitrageBenchmark {
     private final List<Change> changes = new ArrayList<>();
     private long count;
 
-    /** Each currency is priced in the hubs. Its value wanders by more than the fee, and comes back so that the changes can repeat. */
+    /// Each currency is priced in the hubs. Its value wanders by more than the fee, and comes back so that the changes
+    /// can repeat.
     @Setup
     public void fillBooks() {
         List<int[]> pairs = new ArrayList<>();

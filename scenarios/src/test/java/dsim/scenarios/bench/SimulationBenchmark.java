@@ -13,7 +13,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The workloads of {@code bench} under JMH. The counter {@code operations} has their operations per second. */
+/// The workloads of `bench` under JMH. The counter `operations` has their operations per second.
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 4, time = 1)
 @Measurement(iterations = 4, time = 1)
@@ -34,7 +34,7 @@ public class SimulationBenchmark {
 
     private Workload.Execution execution;
 
-    /** A count that JMH divides by the time. */
+    /// A count that JMH divides by the time.
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.OPERATIONS)
     public static class Counter {

@@ -18,13 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Adds random faults to each lab. Whatever the verdict, the short answer shows each fault that has begun. The oracle is the command line. */
+/// Adds random faults to each lab. Whatever the verdict, the short answer shows each fault that has begun. The oracle
+/// is the command line.
 class AnswerLawsTest {
 
-    /** Only a long story folds rows. */
+    /// Only a long story folds rows.
     private static final int FAULTS_OF_LONG_STORY = 10;
 
-    /** A lab, with some nodes that all run during a span of time. */
+    /// A lab, with some nodes that all run during a span of time.
     record Lab(String command, String nodes, int fromMillis, int toMillis) {}
 
     private record Fault(boolean isCrash, String node, int atMillis, int forMillis) {

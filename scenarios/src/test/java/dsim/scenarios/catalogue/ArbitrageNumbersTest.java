@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The numbers of the arbitrage lab, worked out by hand: 100 dollars buy 100 / 1.25 = 80 euros, then 60 pounds, then 120 dollars. */
+/// The numbers of the arbitrage lab, worked out by hand: 100 dollars buy 100 / 1.25 = 80 euros, then 60 pounds, then
+/// 120 dollars.
 class ArbitrageNumbersTest {
     private static final String LAB = "run arbitrage-bellman-ford --set=nodes.feed.params.script=prices.csv";
     private static final String PRICES = "0,EUR,USD,1.25\n0,EUR,GBP,0.75\n0,GBP,USD,2\n";
@@ -32,7 +33,7 @@ class ArbitrageNumbersTest {
         return PrintedRun.of(directory, exitCode, LAB, settings);
     }
 
-    /** A subscription has 6 bytes, and a quote 32. */
+    /// A subscription has 6 bytes, and a quote 32.
     @Test
     void oneDatagramShowsTheCycle() throws IOException {
         PrintedRun run = run(0, PRICES);
@@ -47,10 +48,8 @@ class ArbitrageNumbersTest {
         assertEquals(0, run.metric("messages.dropped"));
     }
 
-    /**
-     * Round 1 reaches USD from GBP with −ln 2, and then EUR with −ln 2 + ln 1.25. Round 2 lowers each distance by ln 1.2 = 0.18232, and a
-     * further round would do so again.
-     */
+    /// Round 1 reaches USD from GBP with −ln 2, and then EUR with −ln 2 + ln 1.25. Round 2 lowers each distance by ln
+    /// 1.2 = 0.18232, and a further round would do so again.
     @Test
     void bellmanFordShowsItsWeightsAndRounds() throws IOException {
         Files.writeString(directory.resolve("prices.csv"), PRICES);
@@ -65,14 +64,15 @@ class ArbitrageNumbersTest {
         }
     }
 
-    /** A quote counts for 1.5 s. */
+    /// A quote counts for 1.5 s.
     @ParameterizedTest
     @CsvSource({"1.4, 1", "1.6, 0"})
     void aCycleNeedsAllItsQuotesAtOnce(String time, int cycles) throws IOException {
         assertEquals(cycles, run(0, PRICES.replace("0,GBP", time + ",GBP")).metric("arbitrage.opportunities"));
     }
 
-    /** For a moment, the 60 pounds buy 150 dollars. The cycle expires and returns, and another cycle gains 0.25 × 4.5 − 1 = 12.5 %. */
+    /// For a moment, the 60 pounds buy 150 dollars. The cycle expires and returns, and another cycle gains 0.25 × 4.5 −
+    /// 1 = 12.5 %.
     @Test
     void theAnswerShowsTheBestPricesOfTheBestCycle() throws IOException {
         PrintedRun run = run(
@@ -86,7 +86,7 @@ class ArbitrageNumbersTest {
         assertEquals(9, run.metric("arbitrage.quotes"));
     }
 
-    /** Rounding 1 / 1,520 to 0.0007 feigns a gain of 6.4 %. The real gain is 0.9223 × 0.8643 × 1.2671 − 1 = 1.006 %. */
+    /// Rounding 1 / 1,520 to 0.0007 feigns a gain of 6.4 %. The real gain is 0.9223 × 0.8643 × 1.2671 − 1 = 1.006 %.
     @ParameterizedTest
     @ValueSource(strings = {"bellman-ford", "incremental"})
     void aClearGainComesBeforeALargerRoundingError(String search) throws IOException {
@@ -106,7 +106,7 @@ class ArbitrageNumbersTest {
                 numbersIn(run(5, PRICES, "nodes.detector.clock.offset=5s").sentence("drops")));
     }
 
-    /** A timeout of a minute exceeds a day after 11 doublings, and then never fires again. 59 days need 2 renewals. */
+    /// A timeout of a minute exceeds a day after 11 doublings, and then never fires again. 59 days need 2 renewals.
     @Test
     void thePausesBetweenDailyPricesCostFewSubscriptions() throws IOException {
         PrintedRun run = run(
@@ -126,7 +126,7 @@ class ArbitrageNumbersTest {
         assertEquals(Map.of("Subscribe", 2, "Quotes", 1), run.messages());
     }
 
-    /** 0.84868 × 1.3097 / 1.1115 gains 0.0015 %, which rounding explains. With 1.3228, the gain is 1 %. */
+    /// 0.84868 × 1.3097 / 1.1115 gains 0.0015 %, which rounding explains. With 1.3228, the gain is 1 %.
     @Test
     void dailyPricesShowTheDayOfTheBestGainAndCountTheRoundingErrors() throws IOException {
         PrintedRun simulated = run(0, """

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The table of a Berkeley round shows how far each clock has moved, beside the textbook's correction. */
+/// The table of a Berkeley round shows how far each clock has moved, beside the textbook's correction.
 class BerkeleyMovesTest {
 
     @TempDir
     private Path directory;
 
-    /** Each of the four differences is too low by the delay, and the master's time ages by the same delay on its way. */
+    /// Each of the four differences is too low by the delay, and the master's time ages by the same delay on its way.
     @ParameterizedTest
     @ValueSource(ints = {10, 300})
     void aSlaveMissesItsCorrectionByTwoDelays(int millis) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The numbers of the Bitcoin lab, worked out from the rules of the protocol with nothing but SHA-256. */
+/// The numbers of the Bitcoin lab, worked out from the rules of the protocol with nothing but SHA-256.
 class BitcoinNumbersTest {
     private static final HexFormat HEX = HexFormat.of();
     private static final String NEW_SCRIPT = "76a914" + "11".repeat(20) + "88ac";
@@ -25,7 +25,7 @@ class BitcoinNumbersTest {
     @TempDir
     private Path directory;
 
-    /** The student number selects block 460. The reward has been halved 460 / 150 = 3 times, to 6.25 BTC. */
+    /// The student number selects block 460. The reward has been halved 460 / 150 = 3 times, to 6.25 BTC.
     @Test
     void aNewPayeeChangesEveryHash() {
         PrintedRun run = PrintedRun.of(directory, 0, "run bitcoin-lab", "nodes.client.params.su-id=1230460");
@@ -74,7 +74,7 @@ class BitcoinNumbersTest {
         assertEquals(0, run.metric("tampered.spread") + run.metric("tampered.left") + run.metric("peers.failed"));
     }
 
-    /** The bits 0x18058436 mean a target of 0x18 = 24 bytes that begins with 058436, so 8 zero bytes precede it. */
+    /// The bits 0x18058436 mean a target of 0x18 = 24 bytes that begins with 058436, so 8 zero bytes precede it.
     @Test
     void aHardTargetKeepsItsDigits() throws IOException {
         String coinbase = coinbase("76a914" + "22".repeat(20) + "88ac");
@@ -89,11 +89,10 @@ class BitcoinNumbersTest {
                 run.json().at("/beforeAndAfter/4/original").asString());
     }
 
-    /**
-     * A fetch takes one round trip each for TCP, the versions and the block, and three for 4,567 headers in lists of 2,000. Each of the
-     * two tampered blocks gets a connection of its own. On each connection, the peer announces two features and pings. The client pings
-     * after a tampered block. That ping and the client's pong are dropped, because the peer has disconnected.
-     */
+    /// A fetch takes one round trip each for TCP, the versions and the block, and three for 4,567 headers in lists of
+    /// 2,000. Each of the two tampered blocks gets a connection of its own. On each connection, the peer announces two
+    /// features and pings. The client pings after a tampered block. That ping and the client's pong are dropped,
+    /// because the peer has disconnected.
     @Test
     void everyMessageHasItsReason() {
         PrintedRun run = PrintedRun.of(
@@ -133,7 +132,7 @@ class BitcoinNumbersTest {
         assertTrue(run.json().at("/checks/0/says").asString().startsWith("client1 "));
     }
 
-    /** Version 1, one input whose script pushes the height 0x01cc, one output of 0x2540be40 satoshis, and no lock time. */
+    /// Version 1, one input whose script pushes the height 0x01cc, one output of 0x2540be40 satoshis, and no lock time.
     private static String coinbase(String script) {
         return "01000000" + "01" + "00".repeat(32) + "ffffffff" + "0302cc01" + "ffffffff" + "01" + "40be402500000000"
                 + "19" + script + "00000000";

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The known limits of Bully are as its page states them. */
+/// The known limits of Bully are as its page states them.
 class BullyLimitsTest {
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
 

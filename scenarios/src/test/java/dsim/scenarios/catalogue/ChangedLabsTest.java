@@ -14,13 +14,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** A lab that a student has changed still gives the right numbers, and names the cause of a failure. */
+/// A lab that a student has changed still gives the right numbers, and names the cause of a failure.
 class ChangedLabsTest {
 
     @TempDir
     private Path directory;
 
-    /** The start, the crash and the restart cause one election each, even if the highest node is the first to start. */
+    /// The start, the crash and the restart cause one election each, even if the highest node is the first to start.
     @Test
     void nodesThatStartAtOneInstantHoldOneElection() {
         JsonNode runs = json("sweep bully-leader-crash --loss 0% --seeds 1..30").get("results");
@@ -33,7 +33,7 @@ class ChangedLabsTest {
                         .toList());
     }
 
-    /** The first election skips p3, and costs 8 + 7 messages. The second costs 8 + 8. */
+    /// The first election skips p3, and costs 8 + 7 messages. The second costs 8 + 8.
     @Test
     void anElectionWithoutAgreementDoesNotIncludeTheNext() {
         WorkedExample.of(

@@ -7,14 +7,14 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import java.util.List;
 
-/** Compiles shipped scenarios with changes, for tests that need no report. */
+/// Compiles shipped scenarios with changes, for tests that need no report.
 final class ChangedScenario {
 
     static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
 
     private ChangedScenario() {}
 
-    /** Reads a name and the values for {@code --set}, all separated by semicolons. */
+    /// Reads a name and the values for `--set`, all separated by semicolons.
     static Scenario of(String description) {
         List<String> parts = Splitter.on(';').trimResults().splitToList(description);
         Overrides overrides = Overrides.none();

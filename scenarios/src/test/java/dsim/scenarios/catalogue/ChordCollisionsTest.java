@@ -30,12 +30,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys with the same identifier keep their own values. The oracle is a map. */
+/// Keys with the same identifier keep their own values. The oracle is a map.
 class ChordCollisionsTest {
     @TempDir
     private Path directory;
 
-    /** Twenty keys share eight identifiers. Requests alternate with joins, and also read and remove keys that were never stored. */
+    /// Twenty keys share eight identifiers. Requests alternate with joins, and also read and remove keys that were
+    /// never stored.
     @Tag("proof")
     @SeededTest(seeds = 20)
     void aRingIsAMap(Seed seed) {
@@ -85,7 +86,7 @@ class ChordCollisionsTest {
         }
     }
 
-    /** The digest is the one that 0.9.0 prints for this run, which removes a key. */
+    /// The digest is the one that 0.9.0 prints for this run, which removes a key.
     @Test
     void aRunWithoutACollisionKeepsItsDigest() {
         Shell.in(directory)
@@ -98,7 +99,7 @@ class ChordCollisionsTest {
                 .assertSays(ExitCode.OK, "f1a7a22233052c5f973f989c1bbba916");
     }
 
-    /** 0.9.0 has stored this run with its event log, when a removal named no key. */
+    /// 0.9.0 has stored this run with its event log, when a removal named no key.
     @Test
     void aStoredRemovalStillReplays() {
         Shell.in(directory)
@@ -134,7 +135,7 @@ class ChordCollisionsTest {
                 .assertSays(ExitCode.OK, "identical: ");
     }
 
-    /** With 5 bits, Riga and Lima both hash to 7. */
+    /// With 5 bits, Riga and Lima both hash to 7.
     @Test
     void theDialectOfTheCourseNamesKeysThatItMixesUp() {
         WireFormat format = new WireFormat(Dialect.F24, OptionalInt.of(5), Optional.empty(), Transport.Kind.STREAM);

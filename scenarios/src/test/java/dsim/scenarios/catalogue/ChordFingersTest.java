@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** Each printed finger of a small ring is the first member at or after id + 2^k (Stoica et al. 2001, table 1). */
+/// Each printed finger of a small ring is the first member at or after id + 2^k (Stoica et al. 2001, table 1).
 class ChordFingersTest {
 
     @TempDir

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rings with given identifiers, and with those of a seed. */
+/// Rings with given identifiers, and with those of a seed.
 class ChordIdentifiersTest {
     private static Scenario ring(int count, String params, String workload) {
         return Scenario.parse("{stop: {at: 30s}, workload: [" + workload + "], nodes: {n: {run: chord, count: " + count
@@ -45,7 +45,7 @@ class ChordIdentifiersTest {
         assertEquals(List.of("8 [42, 51] 56"), ways);
     }
 
-    /** Random rings of 8 have a mean of 1.14 and a deviation of 0.11. */
+    /// Random rings of 8 have a mean of 1.14 and a deviation of 0.11.
     @Tag("proof")
     @Test
     void seedsSampleRandomRings() {

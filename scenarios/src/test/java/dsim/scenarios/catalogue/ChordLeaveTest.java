@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Node n2 leaves while its stabilize call is open. In release 0.15.0, which wrote the record, n2 then formed a ring of its own. */
+/// Node n2 leaves while its stabilize call is open. In release 0.15.0, which wrote the record, n2 then formed a ring of
+/// its own.
 class ChordLeaveTest {
 
     private static final Path FILES = Path.of("src/test/resources/corrections").toAbsolutePath();

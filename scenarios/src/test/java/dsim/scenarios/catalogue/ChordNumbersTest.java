@@ -17,18 +17,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The numbers of the Chord lab, worked out by hand for a ring of 6 bits.
- *
- * <pre>
- * member   starts of its fingers   fingers
- * n1  8     9 10 12 16 24 40       21 21 21 21 32 42
- * n3 21    22 23 25 29 37 53       32 32 32 32 42 56
- * n5 32    33 34 36 40 48  0       42 42 42 42 56  8
- * n2 42    43 44 46 50 58 10       56 56 56 56  8 21
- * n4 56    57 58 60  0  8 24        8  8  8  8  8 32
- * </pre>
- */
+/// The numbers of the Chord lab, worked out by hand for a ring of 6 bits.
+///
+/// ```
+/// member   starts of its fingers   fingers
+/// n1  8     9 10 12 16 24 40       21 21 21 21 32 42
+/// n3 21    22 23 25 29 37 53       32 32 32 32 42 56
+/// n5 32    33 34 36 40 48  0       42 42 42 42 56  8
+/// n2 42    43 44 46 50 58 10       56 56 56 56  8 21
+/// n4 56    57 58 60  0  8 24        8  8  8  8  8 32
+/// ```
 class ChordNumbersTest {
     @TempDir
     private Path directory;
@@ -55,7 +53,8 @@ class ChordNumbersTest {
                 """);
     }
 
-    /** The key 30 moves to n5, which joins at 40 s. The lookups ask 1, 1, 1, 0, 1 and 0 members, and five of them then ask the owner. */
+    /// The key 30 moves to n5, which joins at 40 s. The lookups ask 1, 1, 1, 0, 1 and 0 members, and five of them then
+    /// ask the owner.
     @Test
     void eachHopFollowsTheClosestFinger() {
         PrintedRun run = PrintedRun.of(directory, 0, "run ring.yaml");
@@ -95,7 +94,7 @@ class ChordNumbersTest {
         Shell.in(directory).run("run", "ring.yaml", "--details").assertSays(0, "9, 10, 12, 16", "0.667 hops");
     }
 
-    /** n5 takes over the starts 22 to 32. After a crash of n3, further fingers point at n5. */
+    /// n5 takes over the starts 22 to 32. After a crash of n3, further fingers point at n5.
     @ParameterizedTest
     @ValueSource(
             strings = {"[]", "[{at: 70s, crash: n3}]", "[{at: 70s, crash: n5}]", "[{at: 70s, for: 9s, crash: n1}]"})
@@ -106,7 +105,7 @@ class ChordNumbersTest {
         assertEquals("32 5 8 1 4 21 6 56", numbersIn(sentence), sentence);
     }
 
-    /** The key 30 is on n5 and n2. */
+    /// The key 30 is on n5 and n2.
     @ParameterizedTest
     @CsvSource({"n2, 1", "n4, 0"})
     void aValueLivesAsLongAsOneCopy(String second, int exitCode) {
@@ -120,7 +119,7 @@ class ChordNumbersTest {
         assertEquals(exitCode == 0, run.json().at("/checks/0/holds").asBoolean());
     }
 
-    /** With three copies, the key 30 is on n5, n2 and n4. */
+    /// With three copies, the key 30 is on n5, n2 and n4.
     @Tag("proof")
     @ParameterizedTest
     @ValueSource(
@@ -143,7 +142,7 @@ class ChordNumbersTest {
                 .assertSays(0);
     }
 
-    /** The lab plans to ask n1 at 12 s, and later n2, n9 and n6. All newcomers try to join through n1 first. */
+    /// The lab plans to ask n1 at 12 s, and later n2, n9 and n6. All newcomers try to join through n1 first.
     @ParameterizedTest
     @ValueSource(
             strings = {

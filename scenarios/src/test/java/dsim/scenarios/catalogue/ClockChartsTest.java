@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One chart shows how the clocks come together, and a second chart shows only the remaining error. */
+/// One chart shows how the clocks come together, and a second chart shows only the remaining error.
 class ClockChartsTest {
 
     @TempDir

@@ -18,16 +18,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The numbers of the labs on Cristian's algorithm and the Berkeley algorithm, each worked out from the protocol. */
+/// The numbers of the labs on Cristian's algorithm and the Berkeley algorithm, each worked out from the protocol.
 class ClockLabNumbersTest {
 
     @TempDir
     private Path directory;
 
-    /**
-     * The phone's messages take 100 ms up and 20 ms down. It is connected at 120 ms, the server reads its clock at 220 ms, and the answer arrives
-     * at 240 ms. The error is (100 − 20)/2 ms. The laptop has 400 ms each way, and so no error.
-     */
+    /// The phone's messages take 100 ms up and 20 ms down. It is connected at 120 ms, the server reads its clock at 220
+    /// ms, and the answer arrives at 240 ms. The error is (100 − 20)/2 ms. The laptop has 400 ms each way, and so no
+    /// error.
     @Test
     void cristianErrsByHalfOfTheAsymmetry() {
         String[] working = {
@@ -52,7 +51,7 @@ class ClockLabNumbersTest {
                 .printsWith("--details", "phone +120 s -119.96 s +40 ms 180 ms", "laptop -45 s +45 s 0 s 1.2 s");
     }
 
-    /** The round trips take 70, 20 and 50 ms. The second request arrives at 80 ms, and no message is faster than 4 ms. */
+    /// The round trips take 70, 20 and 50 ms. The second request arrives at 80 ms, and no message is faster than 4 ms.
     @Test
     void cristianUsesTheShortestRoundTrip() throws IOException {
         WorkedExample.ofText(directory, """
@@ -70,7 +69,8 @@ class ClockLabNumbersTest {
                 .printsWith("--details", "c +3 s -2 s +1 s 6 ms");
     }
 
-    /** The round trip takes 20 ms. Either the first attempt of each device is accurate enough, or none of its eight attempts. */
+    /// The round trip takes 20 ms. Either the first attempt of each device is accurate enough, or none of its eight
+    /// attempts.
     @ParameterizedTest
     @CsvSource({"10ms, 1", "9ms, 8"})
     void theAccuracyLimitsHalfOfTheRoundTrip(String accuracy, int attempts) {
@@ -84,7 +84,7 @@ class ClockLabNumbersTest {
                 .sends(Map.of("TimeRequest", 2 * attempts));
     }
 
-    /** The server answers at once, but the client notices its connection only after a pause, as on a busy machine. */
+    /// The server answers at once, but the client notices its connection only after a pause, as on a busy machine.
     @Test
     @Tag("proof")
     void theBoundHoldsIfTheServerSpeaksFirst() throws IOException {
@@ -110,10 +110,9 @@ class ClockLabNumbersTest {
                 >= -metrics.at("/clock.offset/c").asDouble());
     }
 
-    /**
-     * A report takes 10 ms, so the average is (24.99 − 40.01 + 59.99 + 4.99 + 0)/5 = 9.992 s. The slaves end 10 ms behind the master,
-     * which sees them 20 ms behind. So each of the three further rounds moves all clocks back by 4 × 20/5 = 16 ms.
-     */
+    /// A report takes 10 ms, so the average is (24.99 − 40.01 + 59.99 + 4.99 + 0)/5 = 9.992 s. The slaves end 10 ms
+    /// behind the master, which sees them 20 ms behind. So each of the three further rounds moves all clocks back by 4
+    /// × 20/5 = 16 ms.
     @Test
     void berkeleyMovesEachClockToTheAverage() {
         String[] working = {
@@ -139,7 +138,8 @@ class ClockLabNumbersTest {
                         "kmc corrects its clock by −15.01800 s");
     }
 
-    /** The master reads the offset 50 ms too low, and meets the slave halfway at 7.5 s. The next report crosses that correction. */
+    /// The master reads the offset 50 ms too low, and meets the slave halfway at 7.5 s. The next report crosses that
+    /// correction.
     @ParameterizedTest
     @CsvSource({"-40000, 2380", "40000, 2380", "-40000, 2440", "700, 2440", "-700, 2380"})
     void aReportThatCrossesItsCorrectionCountsOnce(int offsetMillis, int startMillis) throws IOException {
@@ -148,7 +148,8 @@ class ClockLabNumbersTest {
                 .has("/metrics/clock.offset/master", (offsetMillis - 50) / 2.0);
     }
 
-    /** The slave seems 40 s ahead, so both clocks move by 20 s. In short rounds, answers are under way when the correction leaves. */
+    /// The slave seems 40 s ahead, so both clocks move by 20 s. In short rounds, answers are under way when the
+    /// correction leaves.
     @ParameterizedTest
     @CsvSource({"2s", "150ms", "30ms"})
     void anAnswerThatCrossesItsCorrectionCountsOnce(String round) throws IOException {
@@ -162,7 +163,8 @@ class ClockLabNumbersTest {
                 .has("/metrics/clock.offset/slave", 20_000);
     }
 
-    /** Stored runs replay with this parameter. The slave seems 8 s ahead, and its three reports move the master by 4, 2 and 1 s. */
+    /// Stored runs replay with this parameter. The slave seems 8 s ahead, and its three reports move the master by 4, 2
+    /// and 1 s.
     @Test
     void anEarlierMasterCountsEveryReport() throws IOException {
         twoClocks(
@@ -172,7 +174,7 @@ class ClockLabNumbersTest {
                 .has("/metrics/clock.offset/master", 7000);
     }
 
-    /** The slave seems 8 s ahead. The master moves by 4 s, discards one report, and moves by 2 s. */
+    /// The slave seems 8 s ahead. The master moves by 4 s, discards one report, and moves by 2 s.
     @Test
     void aSlaveThatIgnoresItsCorrectionStillCounts() throws IOException {
         twoClocks("nodes.slave.clock.offset=8050ms", "nodes.slave.params.adjust=none")
@@ -181,7 +183,7 @@ class ClockLabNumbersTest {
                 .prints("slave is 2.05 s ahead");
     }
 
-    /** A report cannot take longer than the whole run, which is far shorter than the offset. */
+    /// A report cannot take longer than the whole run, which is far shorter than the offset.
     @Test
     @Tag("proof")
     void aLiveRunHasTheOffsetsAndShowsItsRound() throws IOException {
@@ -237,7 +239,7 @@ class ClockLabNumbersTest {
                 twoClocks("nodes.walnut={python: slave.py}", "expect=[]").json().has("notJudged"));
     }
 
-    /** A restarted phone is 120 s ahead again, so the answer may give only the difference at the end. */
+    /// A restarted phone is 120 s ahead again, so the answer may give only the difference at the end.
     @Test
     void theAnswerClaimsNoLargestSkewAcrossARestart() {
         PrintedRun run = PrintedRun.of(directory, 0, "run cristian-lab --latency 10ms --crash phone@4s+1s");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The metrics of clocks mean what their names say. */
+/// The metrics of clocks mean what their names say.
 class ClockMetricsTest {
     private static Measured measure(String metric, String client) {
         return Objects.requireNonNull(
@@ -21,7 +21,8 @@ class ClockMetricsTest {
                         .get(metric));
     }
 
-    /** The error is half the difference of two uniform delays: w/6 for one attempt, by simulation for the fastest of 16. */
+    /// The error is half the difference of two uniform delays: w/6 for one attempt, by simulation for the fastest
+    /// of 16.
     @ParameterizedTest
     @CsvSource({"1, 3.33", "16, 1.53"})
     void theErrorIsThatOfTheAttemptThatWasUsed(int tries, double millis) {

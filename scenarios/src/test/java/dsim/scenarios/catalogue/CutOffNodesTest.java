@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A node that is cut off neither sends nor seems alive. */
+/// A node that is cut off neither sends nor seems alive.
 class CutOffNodesTest {
 
     @TempDir
     private Path directory;
 
-    /** peer1 joins at 1.1 s, asks every 13 s, and waits 10 s for each reply. */
+    /// peer1 joins at 1.1 s, asks every 13 s, and waits 10 s for each reply.
     @ParameterizedTest
     @CsvSource({"3, 50.1", "2, 37.1"})
     void aNeighbourThatNeverAnsweredIsReportedAfterItsMisses(int misses, double seconds) {
@@ -33,7 +33,7 @@ class CutOffNodesTest {
         assertEquals(seconds, run.number("/deathReports/0/at") / 1e9, 0.2);
     }
 
-    /** The dialect json has no request for a link, so only the newcomer peer3 knows that it has a neighbour. */
+    /// The dialect json has no request for a link, so only the newcomer peer3 knows that it has a neighbour.
     @ParameterizedTest
     @CsvSource({"json, peer1", "framed-json, peer3"})
     void aKeptConnectionThatHangsSparesNoNeighbour(String dialect, String dead) {
@@ -46,7 +46,7 @@ class CutOffNodesTest {
         assertTrue(run.rows("/deathReports", "dead", "misses").contains(dead + " | 3"));
     }
 
-    /** The server's uplink needs 13.4 s for each copy. */
+    /// The server's uplink needs 13.4 s for each copy.
     @Test
     void aServerLosesTheTimeOfTheCut() {
         PrintedRun run = PrintedRun.of(
@@ -57,7 +57,7 @@ class CutOffNodesTest {
         assertTrue(run.metric("distribution.time") >= 3 * 13.42 + 8, () -> run.metric("distribution.time") + " s");
     }
 
-    /** Ten writes of 0.8 s each are queued at 1 s, so the last one would arrive at 9 s. */
+    /// Ten writes of 0.8 s each are queued at 1 s, so the last one would arrive at 9 s.
     @Tag("proof")
     @Test
     void theQueueOfAProgramWaitsForTheEndOfTheCut() throws IOException {

@@ -14,18 +14,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * A shipped scenario does not pass if its network dies for good when all its deadlines have been met. If the nodes have nothing more to
- * send, the fault has no effect, so the run is vacuous.
- */
+/// A shipped scenario does not pass if its network dies for good when all its deadlines have been met. If the nodes
+/// have nothing more to send, the fault has no effect, so the run is vacuous.
 class DeadNetworkTest {
 
     private static final int NODES_MAX = 21;
 
-    /** The slowest check waits for three missed synchronizations, a minute apart, and then for two further minutes. */
+    /// The slowest check waits for three missed synchronizations, a minute apart, and then for two further minutes.
     private static final Duration OUTAGE = Duration.ofMinutes(6);
 
-    /** The scenarios that rightly pass, under the reason. */
+    /// The scenarios that rightly pass, under the reason.
     private static final String SURVIVORS = """
         # The work is done: all prices are searched, all clocks are set, all messages are heard, or all files are copied.
         arbitrage-bellman-ford, cristian-lab, gossip-bug-forgets-first
@@ -46,7 +44,7 @@ class DeadNetworkTest {
         return ChangedScenario.REGISTRY.scenarios().names().stream().filter(name -> !isSwarm(name));
     }
 
-    /** A swarm copies a large file, which takes seconds. */
+    /// A swarm copies a large file, which takes seconds.
     private static boolean isSwarm(String name) {
         return name.startsWith("torrent-");
     }

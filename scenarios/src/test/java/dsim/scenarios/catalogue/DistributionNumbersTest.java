@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The numbers of the file distribution lab, worked out by hand. A file of 1 MB has 8 Mbit, so it takes 8 s at 1 Mbit/s. */
+/// The numbers of the file distribution lab, worked out by hand. A file of 1 MB has 8 Mbit, so it takes 8 s at 1
+/// Mbit/s.
 class DistributionNumbersTest {
     @TempDir
     private Path directory;
@@ -45,7 +46,8 @@ class DistributionNumbersTest {
                 """);
     }
 
-    /** client1 is served from 4 s to 12 s. client2 asks at 6 s, and is served until 20 s. So the uplink is busy for 16 of 20 s. */
+    /// client1 is served from 4 s to 12 s. client2 asks at 6 s, and is served until 20 s. So the uplink is busy for 16
+    /// of 20 s.
     @Test
     void theServerAndItsClientsShareATransportSoThatNoByteIsEncoded() {
         Scenario lab =
@@ -75,7 +77,8 @@ class DistributionNumbersTest {
         assertEquals(0, run.metric("messages.dropped"));
     }
 
-    /** The handshake takes one round trip of 1 s. Each of four pieces takes 2 s, and a round trip unless it was requested ahead. */
+    /// The handshake takes one round trip of 1 s. Each of four pieces takes 2 s, and a round trip unless it was
+    /// requested ahead.
     @ParameterizedTest
     @CsvSource({"1, 13", "2, 10"})
     void requestsAheadHideTheLatency(int pipeline, double seconds) {
@@ -90,7 +93,7 @@ class DistributionNumbersTest {
         assertEquals(seconds, run.metric("download.time"), 0.02);
     }
 
-    /** client1 joins at 4 s, and has the file at 12 s. If it is down from 5 s to 35 s, it has the file at 43 s. */
+    /// client1 joins at 4 s, and has the file at 12 s. If it is down from 5 s to 35 s, it has the file at 43 s.
     @ParameterizedTest
     @CsvSource({"5s, 39, 43", "13s, 8, 12"})
     void aRestartDoesNotResetTheStopwatch(String crash, double seconds, double end) {
@@ -106,7 +109,8 @@ class DistributionNumbersTest {
         assertEquals(end, run.metric("distribution.time"), 0.02);
     }
 
-    /** The file has 62 blocks of up to 16,384 bytes, which travel from 2 s to 10 s. A later restart changes none of these numbers. */
+    /// The file has 62 blocks of up to 16,384 bytes, which travel from 2 s to 10 s. A later restart changes none of
+    /// these numbers.
     @ParameterizedTest
     @CsvSource({"'[]'", "'[{at: 30s, for: 1s, crash: [seed, peer]}]'"})
     void aSeedSendsEachBlockOnce(String faults) {
@@ -121,7 +125,8 @@ class DistributionNumbersTest {
         assertEquals(62, run.messages().get("Piece"));
     }
 
-    /** Four copies have 32 Mbit. All uplinks together carry 1 + 4 × 0.25 = 2 Mbit/s. A downlink of 0.4 Mbit/s needs 20 s for one copy. */
+    /// Four copies have 32 Mbit. All uplinks together carry 1 + 4 × 0.25 = 2 Mbit/s. A downlink of 0.4 Mbit/s needs 20
+    /// s for one copy.
     @ParameterizedTest
     @CsvSource({"1Gbit/s, 16.0 4 32.0", "400kbit/s, 20.0 4 32.0"})
     void peersAddTheirUplinks(String down, String bounds) {
@@ -151,7 +156,7 @@ class DistributionNumbersTest {
         assertEquals(2 - exitCode, run.number("/clients/1/complete"));
     }
 
-    /** The seed starts later, so it is the seed that opens the connection. */
+    /// The seed starts later, so it is the seed that opens the connection.
     @Test
     void aLiveSeedIsCreditedWithItsUpload() throws IOException {
         Files.writeString(directory.resolve("live.yaml"), """
@@ -165,7 +170,7 @@ class DistributionNumbersTest {
         assertEquals(0.1, liveUntilComplete().number("/peers/1/sent"), 1e-9);
     }
 
-    /** A piece is larger than any block of BitTorrent. Reads and writes of the storage are no messages. */
+    /// A piece is larger than any block of BitTorrent. Reads and writes of the storage are no messages.
     @Test
     void theServerSendsTheSameMessagesOnRealSockets() throws IOException {
         Files.writeString(directory.resolve("live.yaml"), """

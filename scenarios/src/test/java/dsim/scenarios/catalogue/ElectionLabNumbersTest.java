@@ -11,13 +11,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The numbers of the election labs, each worked out from the rules of Bully and of the ring. */
+/// The numbers of the election labs, each worked out from the rules of Bully and of the ring.
 class ElectionLabNumbersTest {
 
     @TempDir
     private Path directory;
 
-    /** The k-th student, below d others, costs d(d + 1) + k − 1 messages. Only the second student finds a stronger member. */
+    /// The k-th student, below d others, costs d(d + 1) + k − 1 messages. Only the second student finds a stronger
+    /// member.
     @Test
     void aWinnerAnnouncesItselfOnceToEachMember() {
         WorkedExample run = WorkedExample.of(directory, "gcd-birthday-election")
@@ -36,7 +37,7 @@ class ElectionLabNumbersTest {
                 .prints("22 messages", "10 COORDINATOR messages again");
     }
 
-    /** Here d is 0, 1, 0, 0 and 2. */
+    /// Here d is 0, 1, 0, 0 and 2.
     @Test
     void theSmallerNumberWinsATie() {
         birthdays("faults=[]")
@@ -71,7 +72,7 @@ class ElectionLabNumbersTest {
                 .hasVerdict("pass");
     }
 
-    /** Two laps have 2n messages, and all nodes know the leader before the last hop. */
+    /// Two laps have 2n messages, and all nodes know the leader before the last hop.
     @ParameterizedTest
     @CsvSource({"8, 10", "8, 200", "250, 10", "300, 10"})
     void aRingNeedsTwoLaps(int n, int millis) {
@@ -90,7 +91,8 @@ class ElectionLabNumbersTest {
                         2 * n + " acknowledgements");
     }
 
-    /** The first lap has seven hops of 10 ms, and waits 500 ms for p8. The announcement reaches p7 after two hops, and p4 after six. */
+    /// The first lap has seven hops of 10 ms, and waits 500 ms for p8. The announcement reaches p7 after two hops, and
+    /// p4 after six.
     @Test
     void aRingSkipsADeadNode() {
         WorkedExample.of(directory, "ring-process-five-starts", "faults=[{at: 500ms, crash: p8}]")
@@ -110,7 +112,7 @@ class ElectionLabNumbersTest {
                 .hasVerdict(verdict);
     }
 
-    /** The ring is complete at 3 s. The candidacy of p4 and its announcement then take four hops of 10 ms each. */
+    /// The ring is complete at 3 s. The candidacy of p4 and its announcement then take four hops of 10 ms each.
     @Test
     void changRobertsElectsALateJoinerOnceTheRingIsComplete() throws IOException {
         WorkedExample.ofText(directory, """
@@ -124,7 +126,7 @@ class ElectionLabNumbersTest {
                 .prints("3.040 s p4 leads");
     }
 
-    /** p2, p3 and p4 ask 3 + 2 + 1 nodes, and get 2 + 1 answers. p4 is asked at 1.01 s, and waits 1.5 s for p5. */
+    /// p2, p3 and p4 ask 3 + 2 + 1 nodes, and get 2 + 1 answers. p4 is asked at 1.01 s, and waits 1.5 s for p5.
     @Test
     void bullyAsksAllHigherNodes() throws IOException {
         WorkedExample.ofText(directory, """

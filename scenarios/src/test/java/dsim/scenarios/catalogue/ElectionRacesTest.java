@@ -10,7 +10,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.ScenarioRun;
 import org.junit.jupiter.api.Test;
 
-/** Races that a storm has found in the shipped elections. */
+/// Races that a storm has found in the shipped elections.
 class ElectionRacesTest {
 
     @Test

@@ -11,16 +11,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * A run's report states a formula for exactly those elections that meet its conditions. The expected statements were worked
- * out on paper for five nodes.
- */
+/// A run's report states a formula for exactly those elections that meet its conditions. The expected statements were
+/// worked out on paper for five nodes.
 class ElectionStatementsTest {
 
     private static final Pattern NUMBER =
             Pattern.compile("\\b([a-z]) = (\\d+)|: ([^:=]+) = (\\d+)|(?:from|to|mean) ([\\d.]+) \\(");
 
-    /** The last column lists the variables, the formula and the total of each statement. */
+    /// The last column lists the variables, the formula and the total of each statement.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         bully | 10ms  |    | 2s p2        | n=5 d=3 d(d + 1) + n − 1=16

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The answer to an empty text is an empty datagram, which the client does not count. */
+/// The answer to an empty text is an empty datagram, which the client does not count.
 class EmptyDatagramTest {
 
     @Test

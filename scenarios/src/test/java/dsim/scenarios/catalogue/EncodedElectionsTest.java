@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An election has the same verdict and cost whether its nodes exchange objects or bytes. */
+/// An election has the same verdict and cost whether its nodes exchange objects or bytes.
 class EncodedElectionsTest {
 
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
@@ -101,7 +101,7 @@ class EncodedElectionsTest {
         return sent(run, "ELECTION") - sent(run, "ELECTION-to-dead");
     }
 
-    /** Each newcomer is the strongest member, and tells the earlier members. */
+    /// Each newcomer is the strongest member, and tells the earlier members.
     @ParameterizedTest
     @ValueSource(strings = {"f22", "f23", "f25"})
     void costOnlyTheAnnouncementsInRisingOrder(String dialect) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A shipped scenario has the same verdict and counts if all its messages pass their codecs, as they do live. */
+/// A shipped scenario has the same verdict and counts if all its messages pass their codecs, as they do live.
 @Tag("proof")
 class EncodedScenariosTest {
 
@@ -36,7 +36,8 @@ class EncodedScenariosTest {
                         <= NODES_MAX);
     }
 
-    /** Each scenario as shipped, and the labs in every dialect. {@link EncodedElectionsTest} covers the dialects of elections. */
+    /// Each scenario as shipped, and the labs in every dialect. [EncodedElectionsTest] covers the dialects of
+    /// elections.
     static Stream<Arguments> cases() {
         return Streams.concat(
                 smallScenarios().map(name -> Arguments.of(name, List.of())),

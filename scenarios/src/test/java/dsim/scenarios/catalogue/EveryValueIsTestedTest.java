@@ -22,13 +22,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Each value of each enumerated parameter of a shipped algorithm has a test of the behaviour that its help promises. A new
- * value needs such a test, and a row here. The options of live commands and studies are not listed.
- */
+/// Each value of each enumerated parameter of a shipped algorithm has a test of the behaviour that its help promises. A
+/// new value needs such a test, and a row here. The options of live commands and studies are not listed.
 class EveryValueIsTestedTest {
 
-    /** The algorithms, their parameter, its values, and the test. One row may serve algorithms that share the parameter's code. */
+    /// The algorithms, their parameter, its values, and the test. One row may serve algorithms that share the
+    /// parameter's code.
     private static final String TESTS = """
             bully | initial-leader | none | BullyElectionTest#asksAllHigherNodesAtStartWithoutALeader
             bully | initial-leader | highest | BullyElectionTest#followsTheHighestNodeAtStartIfConfigured
@@ -175,7 +174,7 @@ class EveryValueIsTestedTest {
         }
     }
 
-    /** The type itself, or the type of the values in an optional, a list or a map. */
+    /// The type itself, or the type of the values in an optional, a list or a map.
     private static Class<?> elementOf(Type type) {
         return type instanceof ParameterizedType generic
                 ? elementOf(List.of(generic.getActualTypeArguments()).getLast())

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Fees and the prices of exchanges, in the simulator and in tables. */
+/// Fees and the prices of exchanges, in the simulator and in tables.
 class ExchangeLessonTest {
 
     private static final String TRIANGLE = "pair,bid,ask\nEUR/USD,1,1.1\nEUR/GBP,0.9,1\nGBP/USD,1.25,1.3";
@@ -39,7 +39,7 @@ class ExchangeLessonTest {
                 .toList();
     }
 
-    /** The cycles of the script last 1 s, 80 ms, 500 ms and 400 ms, and the detector is down during the third. */
+    /// The cycles of the script last 1 s, 80 ms, 500 ms and 400 ms, and the detector is down during the third.
     @ParameterizedTest
     @CsvSource({"50, in time, 0.75", "150, already ended, 0.5"})
     void seesEachCycleOneLatencyLate(int millis, String ofShortest, double recall) throws Exception {
@@ -55,7 +55,7 @@ class ExchangeLessonTest {
                 report.getObject("metrics").getObject("arbitrage.delay").getDouble("max"));
     }
 
-    /** The last cycle begins at 10 s, and its price takes 150 ms. */
+    /// The last cycle begins at 10 s, and its price takes 150 ms.
     @ParameterizedTest
     @CsvSource({"10100ms, true", "10200ms, false"})
     void saysIfTheRunEndsBeforeAPriceArrives(String end, boolean isTooEarly) {
@@ -178,7 +178,7 @@ class ExchangeLessonTest {
         return json("run m.yaml");
     }
 
-    /** The bid at 2 s makes two cycles pay. The detector reports the second one only when the first has ended, at 7 s. */
+    /// The bid at 2 s makes two cycles pay. The detector reports the second one only when the first has ended, at 7 s.
     @Test
     void doesNotChargeTheLineForACycleThatWasHeldBack() throws Exception {
         JsonObject report = runOnKraken(

@@ -34,16 +34,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** An exercise is told in its own terms: the lab's sample values change nothing, and all views write a quantity alike. */
+/// An exercise is told in its own terms: the lab's sample values change nothing, and all views write a quantity alike.
 class ExerciseTermsLawTest {
 
     @TempDir
     private Path directory;
 
-    /** The three views of a run. Simultaneous steps may come in any order, so steps and captions are sorted. */
+    /// The three views of a run. Simultaneous steps may come in any order, so steps and captions are sorted.
     private record Views(String answer, List<String> steps, List<String> captions) {}
 
-    /** The expected quantities are worked out by hand. */
+    /// The expected quantities are worked out by hand.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             cristian | --clock server=10:46:23.547 --latency 9ms --min-delay 4ms   | 10:46:23.547; 18 ms; 10:46:23.556; ± 5 ms
@@ -244,7 +244,7 @@ class ExerciseTermsLawTest {
         }
     }
 
-    /** The lookup of Stoica et al., by a node that knows which keys it owns. */
+    /// The lookup of Stoica et al., by a node that knows which keys it owns.
     private static List<Integer> path(SortedSet<Integer> ring, int bits, int starter, int key) {
         int size = 1 << bits;
         int owner = successor(ring, key);

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The runs that {@code done-between} extends. */
+/// The runs that `done-between` extends.
 class ExtendedRunsTest {
 
     private static final long PERIOD_NANOS = 20_000_000_000L;
@@ -19,7 +19,7 @@ class ExtendedRunsTest {
     @TempDir
     private Path directory;
 
-    /** The oracle is the run with a fixed end. */
+    /// The oracle is the run with a fixed end.
     @Test
     void areJudgedOnePeriodAfterTheirFirstSuccess() {
         Set<Status> seen = new TreeSet<>();
@@ -55,7 +55,7 @@ class ExtendedRunsTest {
         assertEquals(Long.toString(longer), PrintedRun.numbersIn(sweep.sentence("were extended")));
     }
 
-    /** Four peers send ten messages each, the last at about 570 s. The fifth peer crashes after two. */
+    /// Four peers send ten messages each, the last at about 570 s. The fifth peer crashes after two.
     @Test
     void waitForTheLastGossipMessageAndSaySo() {
         PrintedRun run = PrintedRun.of(directory, 0, "run gossip-lab --nodes 5 --gossip-every 60s");

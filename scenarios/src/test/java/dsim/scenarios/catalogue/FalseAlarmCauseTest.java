@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The answer names the planted fault's message as the cause of a false alarm. */
+/// The answer names the planted fault's message as the cause of a false alarm.
 class FalseAlarmCauseTest {
 
     @TempDir

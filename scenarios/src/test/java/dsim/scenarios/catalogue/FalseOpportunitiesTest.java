@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The metric {@code arbitrage.opportunities} counts only cycles that have paid at the feed's prices. */
+/// The metric `arbitrage.opportunities` counts only cycles that have paid at the feed's prices.
 class FalseOpportunitiesTest {
 
     private static double opportunities(String feedClock, String rows) {
@@ -24,7 +24,7 @@ class FalseOpportunitiesTest {
                 .orElseThrow();
     }
 
-    /** The euro rises. That pays only as long as the old quote of EUR/GBP is in effect, which is for 1.5 s. */
+    /// The euro rises. That pays only as long as the old quote of EUR/GBP is in effect, which is for 1.5 s.
     @ParameterizedTest
     @CsvSource({"0s, 1, 1", "0s, 2, 0", "1h, 1, 1", "1h, 2, 0"})
     void aQuoteExpiresAlsoIfTheFeedsClockIsAhead(String feedClock, int second, int expected) {
@@ -34,7 +34,7 @@ class FalseOpportunitiesTest {
         assertEquals(expected, opportunities(feedClock, rows));
     }
 
-    /** Each table has 66 quotients of twelve values, and needs two datagrams. Its last price may deviate. */
+    /// Each table has 66 quotients of twelve values, and needs two datagrams. Its last price may deviate.
     @ParameterizedTest
     @CsvSource({"1, 0", "1.05, 1"})
     void aHalfReceivedTableAddsNoOpportunity(double deviation, int expected) {

@@ -23,10 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * If the condition of a final check is false at the end, and became false within the check's window after a fault, the
- * check does not pass. A plain {@code finally} of the same condition tells when it is false.
- */
+/// If the condition of a final check is false at the end, and became false within the check's window after a fault, the
+/// check does not pass. A plain `finally` of the same condition tells when it is false.
 class FinalWindowLawTest {
 
     private static final String SPLIT =
@@ -75,7 +73,7 @@ class FinalWindowLawTest {
         assertTrue(ends >= 100, ends + " runs ended with a false condition");
     }
 
-    /** Checks the law for a crash and a cut of the first and the last node, and counts the runs that it applied to. */
+    /// Checks the law for a crash and a cut of the first and the last node, and counts the runs that it applied to.
     private static int falseEnds(String name) {
         List<String> settings = new ArrayList<>(List.of(name));
         settings.addAll(SmallerInputs.fewerNodes(ChangedScenario.of(name), NODES_MAX));
@@ -108,7 +106,7 @@ class FinalWindowLawTest {
         return ends;
     }
 
-    /** An end beyond the window counts if the condition was false at all ends since one within the window. */
+    /// An end beyond the window counts if the condition was false at all ends since one within the window.
     private static int falseEnds(String description, Duration faultAt, Duration window) {
         Scenario scenario = ChangedScenario.of(description);
         int ends = 0;

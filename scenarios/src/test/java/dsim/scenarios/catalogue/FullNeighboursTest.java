@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** A peer of the gossip lab joins even if every listed peer has all the links that it accepts. */
+/// A peer of the gossip lab joins even if every listed peer has all the links that it accepts.
 class FullNeighboursTest {
     @Test
     void theFourthPeerStaysBesideAFullTriangle(@TempDir Path directory) {

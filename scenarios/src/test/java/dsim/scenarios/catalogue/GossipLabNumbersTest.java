@@ -11,16 +11,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The numbers of the gossip lab, each worked out from the rules of its assignment. */
+/// The numbers of the gossip lab, each worked out from the rules of its assignment.
 class GossipLabNumbersTest {
 
     @TempDir
     private Path directory;
 
-    /**
-     * The k-th peer asks for ⌊k/2⌋ links, which makes 25. Both ends report a link to their two seeds, and close the connection without
-     * reading the answer. The crashed peer has one link.
-     */
+    /// The k-th peer asks for ⌊k/2⌋ links, which makes 25. Both ends report a link to their two seeds, and close the
+    /// connection without reading the answer. The crashed peer has one link.
     @Test
     void eachMessageOfTheLabHasAReason() {
         WorkedExample.of(directory, "gossip-lab")
@@ -45,7 +43,8 @@ class GossipLabNumbersTest {
                 .has("/metrics/gossip.coverage/messages", 100);
     }
 
-    /** Four peers build 1 + 1 + 2 links. Each of the 8 messages crosses each link in both directions, and is new to 3 peers. */
+    /// Four peers build 1 + 1 + 2 links. Each of the 8 messages crosses each link in both directions, and is new to 3
+    /// peers.
     @Test
     void theMessageListsStopAllOtherCopies() {
         small("nodes.peer.count=4", "faults=[]")
@@ -65,7 +64,7 @@ class GossipLabNumbersTest {
                 .has("/metrics/gossip.coverage-over-time/0.000000", 1);
     }
 
-    /** The fit is α = 1 + n / Σ ln(k / x-min), over the n degrees from x-min up. */
+    /// The fit is α = 1 + n / Σ ln(k / x-min), over the n degrees from x-min up.
     @Test
     void alphaFollowsFromThePrintedDegrees() {
         WorkedExample run = WorkedExample.of(directory, "gossip-lab")
@@ -74,7 +73,8 @@ class GossipLabNumbersTest {
                 .has("/metrics/overlay.alpha", 1 + 6 / Math.log(8 / 5.0 * 8 / 5 * 7 / 5 * 6 / 5), 1e-3);
     }
 
-    /** peer2 joins at 4.08 s, and asks every 13 s. It misses the replies of 95.08, 108.08 and 121.08 s, and waits 10 s for the last. */
+    /// peer2 joins at 4.08 s, and asks every 13 s. It misses the replies of 95.08, 108.08 and 121.08 s, and waits 10 s
+    /// for the last.
     @Test
     void threeMissedRepliesAreReported() {
         small("nodes.peer.count=2")
@@ -90,7 +90,7 @@ class GossipLabNumbersTest {
                 .has("/metrics/gossip.detection", 131.08 - 85);
     }
 
-    /** Of the six pairs of a sender and a receiver, only two do not need peer3. */
+    /// Of the six pairs of a sender and a receiver, only two do not need peer3.
     @Test
     void aPeerThatIsCutOffLowersTheCoverage() {
         WorkedExample run = small(
@@ -103,7 +103,7 @@ class GossipLabNumbersTest {
         run.printsWith("--details", "1 of 2 peers, but not peer3", "a message reaches 33");
     }
 
-    /** The four early messages have 2 copies each, and the latecomer's message has 4. */
+    /// The four early messages have 2 copies each, and the latecomer's message has 4.
     @Test
     void theClaimLeavesOutALatecomer() {
         small(

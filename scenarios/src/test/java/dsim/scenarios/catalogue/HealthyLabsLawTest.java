@@ -28,10 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Without an added fault or loss, a lab passes with small, usual and large values of its inputs, and with pairs of them. The only exceptions
- * are a refusal, and the {@link #EXCUSES}. To try more pairs, pass {@code -Dpairs=100}.
- */
+/// Without an added fault or loss, a lab passes with small, usual and large values of its inputs, and with pairs of
+/// them. The only exceptions are a refusal, and the [#EXCUSES]. To try more pairs, pass `-Dpairs=100`.
 class HealthyLabsLawTest {
 
     private static final int PAIRS = Integer.getInteger("pairs", 4);
@@ -46,7 +44,7 @@ class HealthyLabsLawTest {
             --order smallest largest
             """;
 
-    /** The values of each lab, with one line for each input. */
+    /// The values of each lab, with one line for each input.
     private static final ImmutableMap<String, String> VALUES = ImmutableMap.<String, String>builder()
             .put("uppercase", """
                     --text a Grüße %s
@@ -122,11 +120,11 @@ class HealthyLabsLawTest {
                     """)
             .buildOrThrow();
 
-    /** The usual value of {@code answer-within}. */
+    /// The usual value of `answer-within`.
     private static final Map<String, String> TIMEOUTS = Map.of(
             "uppercase", "5s", "gcd", "1500ms", "bully", "2s", "ring", "500ms", "bully-coordinator-collapses", "1s");
 
-    /** A run need not pass if its inputs have this cause, and its short answer matches the reason. */
+    /// A run need not pass if its inputs have this cause, and its short answer matches the reason.
     private record Excuse(Predicate<Trial> cause, String reason) {}
 
     private static final List<Excuse> EXCUSES = List.of(
@@ -155,7 +153,7 @@ class HealthyLabsLawTest {
             return words.contains(option) ? words.get(words.indexOf(option) + 1) : usual;
         }
 
-        /** A time, or both ends of a range. */
+        /// A time, or both ends of a range.
         LongSummaryStatistics millis(String option, String usual) {
             return Splitter.on("..")
                     .splitToStream(value(option, usual))
@@ -167,7 +165,7 @@ class HealthyLabsLawTest {
             return millis("--latency", "20ms").getMax();
         }
 
-        /** An answer takes a round trip, another round trip to connect by TCP, and the server's time. */
+        /// An answer takes a round trip, another round trip to connect by TCP, and the server's time.
         boolean hasTooShortTimeout() {
             String usual = TIMEOUTS.get(words.getFirst());
             int delays = is("gcd") || is("bully") || words.contains("tcp") ? 4 : 2;
@@ -190,7 +188,7 @@ class HealthyLabsLawTest {
             return exitCode == VACUOUS && millis("--max-age", "1500ms").getMax() <= delayMillis();
         }
 
-        /** The least delay exceeds the typed or the shipped latency. A latency that dsim has chosen is no excuse. */
+        /// The least delay exceeds the typed or the shipped latency. A latency that dsim has chosen is no excuse.
         boolean hasUntrueLeastDelay() {
             return millis("--min-delay", "0s").getMax()
                     > millis("--latency", "5ms").getMin();
@@ -273,7 +271,7 @@ class HealthyLabsLawTest {
                 .isTrue();
     }
 
-    /** Further options that save most of the processor time. */
+    /// Further options that save most of the processor time.
     private static String economy(String arguments) {
         if (arguments.startsWith("torrent") && !arguments.contains("--size")) {
             return " --size 2MiB";

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The facts in the answers of the simulated labs on first sockets, Chord, Bitcoin and gossip. */
+/// The facts in the answers of the simulated labs on first sockets, Chord, Bitcoin and gossip.
 class LabAnswersTest {
 
     @TempDir
@@ -86,7 +86,7 @@ class LabAnswersTest {
         run(exitCode, scenario, settings.split(" "));
     }
 
-    /** The server needs 6 s for each of two texts, and the scenario ends at 10 s. */
+    /// The server needs 6 s for each of two texts, and the scenario ends at 10 s.
     @Test
     void aRunThatEndsWhileAClientWaitsNamesTheSettingThatHelps(@TempDir Path folder) {
         String command = "run uppercase-two-clients --service-time 6s --answer-within 20s --brief";
@@ -102,7 +102,8 @@ class LabAnswersTest {
                 .assertSays(ExitCode.OK, "26804.99");
     }
 
-    /** Member 21 joins between 8 and 42, so it takes the starts 9, 10, 12 and 16 of member 8, and the start 10 of member 42. */
+    /// Member 21 joins between 8 and 42, so it takes the starts 9, 10, 12 and 16 of member 8, and the start 10 of
+    /// member 42.
     @Test
     void chordNamesTheFingersThatTheLastJoinHasChanged() {
         String answer = run(
@@ -164,7 +165,7 @@ class LabAnswersTest {
                         .toList());
     }
 
-    /** The slaves do not connect again, so the master gains 500 ppm of an hour, which is 1.8 s. */
+    /// The slaves do not connect again, so the master gains 500 ppm of an hour, which is 1.8 s.
     @Test
     void aRestartedClockCountsAtTheEnd() {
         String answer = run(
@@ -179,7 +180,7 @@ class LabAnswersTest {
         assertTrue(answer.contains("the clocks are 1.80"), answer);
     }
 
-    /** The restarted GCD has forgotten three members, so the last two form a group of their own. */
+    /// The restarted GCD has forgotten three members, so the last two form a group of their own.
     @Test
     void eachLeaderOfASplitGroupIsMarked() {
         JsonNode report = run(1, "gcd-birthday-election", "faults=[{at: 500ms, for: 50ms, crash: gcd}]");
@@ -236,7 +237,7 @@ class LabAnswersTest {
         assertEquals(4, report.at("/metrics/messages.delivered").asInt());
     }
 
-    /** The example of Stoica et al. 2003: the fingers of node 8 are 14, 14, 14, 21, 32 and 42. */
+    /// The example of Stoica et al. 2003: the fingers of node 8 are 14, 14, 14, 21, 32 and 42.
     @Test
     void chordShowsTheFingersAndThePathOfThePaper() {
         JsonNode report = run(ExitCode.OK, "chord-paper-ring");
@@ -272,7 +273,8 @@ class LabAnswersTest {
                 rows(run(ExitCode.OK, "chord-join-and-query").get("chordRequests"), "result"));
     }
 
-    /** In the half graph of ten peers, the fourth peer has the first two as its only neighbours. Each peer uses two of three seeds. */
+    /// In the half graph of ten peers, the fourth peer has the first two as its only neighbours. Each peer uses two of
+    /// three seeds.
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void gossipNamesTheNeighboursThatReportACrash(int misses) {
@@ -285,7 +287,7 @@ class LabAnswersTest {
         assertEquals(List.of("seed2 | peer4 | peer1"), rows(report.get("seedRemovals"), "seed", "dead", "reporter"));
     }
 
-    /** Some dialects do not name the sender of a report. */
+    /// Some dialects do not name the sender of a report.
     @Test
     void gossipAttributesEachRemovalToAReporter() {
         JsonNode report = run(ExitCode.OK, "gossip-lab-dialects");
@@ -302,7 +304,7 @@ class LabAnswersTest {
         assertEquals(List.of("peer4 | 0", "peer4 | 0"), rows(report.get("deathReports"), "dead", "misses"));
     }
 
-    /** dsim's validation of each version is the oracle for the reasons of the peer. */
+    /// dsim's validation of each version is the oracle for the reasons of the peer.
     @Test
     void bitcoinGivesAReasonForEachRejection() {
         JsonNode report = run(ExitCode.OK, "bitcoin-lab", "nodes.client.params.height=2317");
@@ -324,7 +326,8 @@ class LabAnswersTest {
         assertFalse(answer.contains("done-between"), answer);
     }
 
-    /** The peer crashes before it has sent the block, before its first verdict, before its second verdict, and afterwards. */
+    /// The peer crashes before it has sent the block, before its first verdict, before its second verdict, and
+    /// afterwards.
     @ParameterizedTest
     @CsvSource({
         "100ms, 1, got no block",
@@ -358,7 +361,7 @@ class LabAnswersTest {
                 answer);
     }
 
-    /** The devices correct their clocks once a minute. */
+    /// The devices correct their clocks once a minute.
     @ParameterizedTest
     @CsvSource({"50s, false", "70s, true"})
     void cristianSaysIfTheFinalErrorFollowsALaterCorrection(String end, boolean isCorrectedAgain) {
@@ -368,7 +371,8 @@ class LabAnswersTest {
         assertEquals(isCorrectedAgain, answer.contains("final error"), answer);
     }
 
-    /** 16 MiB at 10 Mbit/s take 13.42 s. A server needs that twice for two clients, and two peers add 2 Mbit/s to its rate. */
+    /// 16 MiB at 10 Mbit/s take 13.42 s. A server needs that twice for two clients, and two peers add 2 Mbit/s to its
+    /// rate.
     @Test
     void theFileDistributionGivesTheFactorAndTheBounds() {
         PrintedRun run = PrintedRun.of(
@@ -400,7 +404,7 @@ class LabAnswersTest {
         }
     }
 
-    /** Of the rounds at 2.5 s, 7.5 s, 12.5 s and 17.5 s, the last two need a report that mit sends after 6 s. */
+    /// Of the rounds at 2.5 s, 7.5 s, 12.5 s and 17.5 s, the last two need a report that mit sends after 6 s.
     @Test
     void berkeleyCountsTheRoundsWithoutASlave() {
         PrintedRun run = PrintedRun.of(directory, ExitCode.OK, "run berkeley-lab --partition mit@6s --until 20s");
@@ -408,7 +412,7 @@ class LabAnswersTest {
         assertEquals("4 17.5 2", PrintedRun.numbersIn(run.sentence("without mit")));
     }
 
-    /** The key 64 is stored at 105, before 78 joins. */
+    /// The key 64 is stored at 105, before 78 joins.
     @Test
     void chordNamesTheOwnerAtTheEnd() {
         PrintedRun run = PrintedRun.of(directory, 5, "run chord-lab --until 1min");

@@ -32,13 +32,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Computes the goal of each lab from the events of a run, without any check of its scenario. */
+/// Computes the goal of each lab from the events of a run, without any check of its scenario.
 final class LabGoals implements TraceSink {
 
-    /** Whether a lab has reached its goal, and the names and numbers that its answer has to contain. */
+    /// Whether a lab has reached its goal, and the names and numbers that its answer has to contain.
     record Goal(boolean isReached, List<String> facts) {}
 
-    /** The observations and the crashes, in their order. */
+    /// The observations and the crashes, in their order.
     private final List<TraceEvent> observations = new ArrayList<>();
 
     private final Set<String> running = new TreeSet<>();
@@ -70,7 +70,7 @@ final class LabGoals implements TraceSink {
         return events(type).map(event -> event.node().host()).collect(Collectors.toSet());
     }
 
-    /** Some client prints its text in capitals. The scenario loses the other client's datagram on purpose. */
+    /// Some client prints its text in capitals. The scenario loses the other client's datagram on purpose.
     Goal uppercase() {
         List<String> answers = all(UppercaseObservation.Answered.class).stream()
                 .map(UppercaseObservation.Answered::text)
@@ -89,7 +89,7 @@ final class LabGoals implements TraceSink {
                 listed == 0 ? List.of() : List.of(listed + " members", answers + " answer"));
     }
 
-    /** All running candidates follow the same running leader. */
+    /// All running candidates follow the same running leader.
     Goal election() {
         Map<String, ProcessId> leaders = new HashMap<>();
         Map<ProcessId, String> names = new HashMap<>();
@@ -110,14 +110,14 @@ final class LabGoals implements TraceSink {
         return new Goal(isAgreed, isAgreed ? followed : List.of());
     }
 
-    /** Every detector finds that 100 dollars become 100 / 1.1 × 0.9 × 1.25 = 102.27 dollars. */
+    /// Every detector finds that 100 dollars become 100 / 1.1 × 0.9 × 1.25 = 102.27 dollars.
     Goal arbitrage() {
         boolean isFound = nodesWith(ArbitrageObservation.CycleFound.class)
                 .equals(nodesWith(ArbitrageObservation.SubscriptionSent.class));
         return new Goal(isFound, isFound ? List.of("102.27") : List.of());
     }
 
-    /** Both values are read, and all running nodes are in the ring. The SHA-1 hash of "apple" ends with the byte 64. */
+    /// Both values are read, and all running nodes are in the ring. The SHA-1 hash of "apple" ends with the byte 64.
     Goal chord() {
         List<String> values = all(ChordObservation.Answered.class).stream()
                 .flatMap(request -> request.answer().value().stream())
@@ -129,7 +129,8 @@ final class LabGoals implements TraceSink {
         return new Goal(isRead, isRead ? List.of("apple (64)") : List.of());
     }
 
-    /** Each client has its block, and a peer rejects a tampered version. The target of the test chain begins with 7fffff. */
+    /// Each client has its block, and a peer rejects a tampered version. The target of the test chain begins with
+    /// 7fffff.
     Goal bitcoin() {
         boolean isRejected =
                 nodesWith(ClientObservation.Fetched.class).equals(nodesWith(ClientObservation.Connecting.class))
@@ -137,7 +138,8 @@ final class LabGoals implements TraceSink {
         return new Goal(isRejected, isRejected ? List.of("7fffff") : List.of());
     }
 
-    /** Each running peer has every message since its last join. The seeds remove all dead peers, and only peers that have crashed. */
+    /// Each running peer has every message since its last join. The seeds remove all dead peers, and only peers that
+    /// have crashed.
     Goal gossip() {
         SetMultimap<String, RumourId> missing = HashMultimap.create();
         Set<String> joined = new HashSet<>();
@@ -169,7 +171,8 @@ final class LabGoals implements TraceSink {
                 isReached, isReached ? List.of(Numbers.counted(gossipCopies - received, "duplicate")) : List.of());
     }
 
-    /** All running clocks but the time server's were corrected, and end within a second. The answer names a clock that was left out. */
+    /// All running clocks but the time server's were corrected, and end within a second. The answer names a clock that
+    /// was left out.
     Goal clocks() {
         Map<String, Long> offsets = new HashMap<>();
         events(ClockObservation.ClockRead.class)
@@ -187,7 +190,7 @@ final class LabGoals implements TraceSink {
                 uncorrected);
     }
 
-    /** Every running node that lacked the file has received it. */
+    /// Every running node that lacked the file has received it.
     Goal distribution() {
         List<String> downloaders =
                 running.stream().filter(node -> node.matches("(peer|client).*")).toList();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The results of labs on both sides of their timeouts, tolerances and sizes. */
+/// The results of labs on both sides of their timeouts, tolerances and sizes.
 class LabLimitsTest {
 
     @TempDir
@@ -31,7 +31,7 @@ class LabLimitsTest {
         run("gossip --nodes 5 --until 150s " + options).hasVerdict(verdict);
     }
 
-    /** A lap of eight nodes takes 8 × 150 ms. */
+    /// A lap of eight nodes takes 8 × 150 ms.
     @ParameterizedTest
     @CsvSource({"--until 9s", "--set stop.max-events=500"})
     void aRingNamesATimeoutThatIsShorterThanItsLap(String end) {
@@ -59,7 +59,7 @@ class LabLimitsTest {
                 .assertSays(2, "at most 100,000,000 pieces");
     }
 
-    /** The GCD's client starts at 1 s, and may wait 5 s for its list. The last client of uppercase starts at 2 s. */
+    /// The GCD's client starts at 1 s, and may wait 5 s for its list. The last client of uppercase starts at 2 s.
     @ParameterizedTest
     @CsvSource({
         "gcd --answer-within 2s, 10, pass",

@@ -26,12 +26,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** A lab's verdict answers the question on the command line. The questions are generated; {@code -Dquestions=50} asks more. */
+/// A lab's verdict answers the question on the command line. The questions are generated; `-Dquestions=50` asks more.
 class LabQuestionsTest {
 
     private static final int QUESTIONS = Integer.getInteger("questions", 2);
 
-    /** The checks whose verdict an early restart rightly changes, by lab and node. For all other checks, the restart must be harmless. */
+    /// The checks whose verdict an early restart rightly changes, by lab and node. For all other checks, the restart
+    /// must be harmless.
     private static final Map<String, List<String>> CHANGED_BY_RESTART = Map.of(
             // The restarted client has forgotten the request that was lost.
             "uppercase-datagram-lost unlucky", List.of("finally answered"),
@@ -49,20 +50,18 @@ class LabQuestionsTest {
             "chord-lab n1", List.of("finally stable-base"),
             "chord-lab n3", List.of("finally stable-base"));
 
-    /** The checks for which an early restart changes what a later fault really does, by lab and node. */
+    /// The checks for which an early restart changes what a later fault really does, by lab and node.
     private static final Map<String, List<String>> CHANGED_LATER = Map.of(
             // The lab sends no request to a node that has restarted, so the later fault holds none up.
             "chord-lab n1", List.of("finally requests-done"),
             // peer3 loses its only link, so no peer has the duty to report its crash.
             "gossip-lab peer1", List.of("finally dead-reported", "finally no-unreported-deaths"));
 
-    /**
-     * A lab, with its times in milliseconds.
-     *
-     * @param started a time at which the victims have started
-     * @param length how long the unchanged lab runs
-     * @param victims the nodes that faults hit
-     */
+    /// A lab, with its times in milliseconds.
+    ///
+    /// @param started a time at which the victims have started
+    /// @param length how long the unchanged lab runs
+    /// @param victims the nodes that faults hit
     record Lab(String command, int started, int length, List<String> victims) {
 
         String name() {
@@ -77,7 +76,7 @@ class LabQuestionsTest {
 
     private record Question(String option, String node, int at, int lasting) {
 
-        /** Every second fault begins shortly before the lab's usual end. A third of the faults never end. */
+        /// Every second fault begins shortly before the lab's usual end. A third of the faults never end.
         static Question draw(Lab lab, int number, int earliest) {
             Random random = new Random(31L * lab.command.hashCode() + 1_000_003L * number);
             int span = lab.length - earliest;
@@ -129,7 +128,7 @@ class LabQuestionsTest {
                         .asString());
     }
 
-    /** This partition is so short that only the neighbours of peer5 miss three replies. */
+    /// This partition is so short that only the neighbours of peer5 miss three replies.
     @Tag("proof")
     @Test
     void aRestartedPeerCanBeFalselyDeclaredDead() {
@@ -185,7 +184,8 @@ class LabQuestionsTest {
         }));
     }
 
-    /** A node that is cut off suspects all others, which can hide how a check treats the node itself. So the node is also paused. */
+    /// A node that is cut off suspects all others, which can hide how a check treats the node itself. So the node is
+    /// also paused.
     private static List<String> laterFaults(Lab lab, String node) {
         int planned = lab.command.contains("faults=[]")
                 ? 0
@@ -212,7 +212,7 @@ class LabQuestionsTest {
                 new Lab("gossip-classroom --nodes 4 --set faults=[]", 1_500, 150_000, List.of("peer1")));
     }
 
-    /** The option that demands every check of a lab's algorithms, also the checks that the lab does not use. */
+    /// The option that demands every check of a lab's algorithms, also the checks that the lab does not use.
     private static String allChecks(Lab lab) {
         return scenario(lab).algorithms().stream()
                 .flatMap(algorithm -> algorithm.checks().stream())

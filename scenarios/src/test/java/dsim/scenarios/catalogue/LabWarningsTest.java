@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A short answer says what its verdict leaves out. */
+/// A short answer says what its verdict leaves out.
 class LabWarningsTest {
 
     @TempDir

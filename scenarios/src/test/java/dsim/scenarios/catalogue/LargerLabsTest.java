@@ -6,7 +6,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each lab's own number follows its textbook when the lab gets ten times as many nodes. */
+/// Each lab's own number follows its textbook when the lab gets ten times as many nodes.
 @Tag("proof")
 class LargerLabsTest {
 
@@ -17,7 +17,8 @@ class LargerLabsTest {
         return WorkedExample.of(directory, lab, settings).hasVerdict("pass");
     }
 
-    /** With r successors, a lookup asks ½ log2(N / r) nodes before the owner (Stoica et al. 2003). The lab's last request is repeated. */
+    /// With r successors, a lookup asks ½ log2(N / r) nodes before the owner (Stoica et al. 2003). The lab's last
+    /// request is repeated.
     @ParameterizedTest
     @ValueSource(ints = {10, 100})
     void chordNeedsLogarithmicallyManyHops(int n) {
@@ -31,7 +32,7 @@ class LargerLabsTest {
                 .has("/metrics/chord.path-length", Math.log(n / 2.0) / Math.log(2) / 2, 0.3);
     }
 
-    /** Bully costs d(d + 1) + n − 1 messages if d nodes are above the starter. */
+    /// Bully costs d(d + 1) + n − 1 messages if d nodes are above the starter.
     @ParameterizedTest
     @ValueSource(ints = {8, 80})
     void theRingIsLinearAndBullyIsQuadratic(int n) {
@@ -40,7 +41,8 @@ class LargerLabsTest {
                 .has("/metrics/election.messages", (n - 5) * (n - 4) + n - 1);
     }
 
-    /** The k-th peer asks for ⌊k/2⌋ links, which makes ⌊n²/4⌋. The last of 50 peers starts 2 s before the lab's usual end. */
+    /// The k-th peer asks for ⌊k/2⌋ links, which makes ⌊n²/4⌋. The last of 50 peers starts 2 s before the lab's usual
+    /// end.
     @ParameterizedTest
     @ValueSource(ints = {5, 50})
     void eachGossipPeerGetsItsLinksAndSpeaks(int n) {
@@ -49,7 +51,7 @@ class LargerLabsTest {
                 .has("/metrics/gossip.coverage/messages", n);
     }
 
-    /** A server needs N F / u_s. Peers need at least N F / (u_s + N u), and the lab promises at most 40 % more. */
+    /// A server needs N F / u_s. Peers need at least N F / (u_s + N u), and the lab promises at most 40 % more.
     @ParameterizedTest
     @ValueSource(ints = {4, 40})
     void peersShareTheLoadOfAServer(int n) {

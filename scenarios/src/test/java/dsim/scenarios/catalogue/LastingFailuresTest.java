@@ -18,10 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A final check with {@code within} tells a lasting failure from a short disturbance. */
+/// A final check with `within` tells a lasting failure from a short disturbance.
 class LastingFailuresTest {
 
-    /** Without probes, nobody replaces the crashed leader. So the condition is false from the crash until the end at 20 s. */
+    /// Without probes, nobody replaces the crashed leader. So the condition is false from the crash until the end at 20
+    /// s.
     @ParameterizedTest
     @CsvSource({"16s, 4s, VACUOUS", "15999ms, 4s, FAIL"})
     void aConditionFailsOnlyAfterTheGivenTime(String crash, String within, Status expected) {
@@ -76,7 +77,8 @@ class LastingFailuresTest {
         assertEquals(expected, ScenarioRun.evaluate(ChangedScenario.of(changed)).outcome());
     }
 
-    /** The nodes get the whole window after the partition has healed. A condition that has never held makes the run vacuous. */
+    /// The nodes get the whole window after the partition has healed. A condition that has never held makes the run
+    /// vacuous.
     @ParameterizedTest
     @CsvSource({
         "5s, 15s, 20010ms, FAIL, 24.004",
@@ -98,7 +100,7 @@ class LastingFailuresTest {
         assertEquals(Status.PASS, longer.outcome());
     }
 
-    /** The storm of seed 9 keeps the detector from connecting until the run is nearly over. */
+    /// The storm of seed 9 keeps the detector from connecting until the run is nearly over.
     @Test
     void aStormThatLeavesNoTimeToRecoverDoesNotSpoilAHunt(@TempDir Path directory) {
         Shell.in(directory)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Gossip neighbours that need 3 s for an answer, when they are asked every 13 s. */
+/// Gossip neighbours that need 3 s for an answer, when they are asked every 13 s.
 class LateNeighboursTest {
     @ParameterizedTest
     @CsvSource({"gossip, 1", "gossip, 3", "gossip-lab, 1", "gossip-lab, 3"})

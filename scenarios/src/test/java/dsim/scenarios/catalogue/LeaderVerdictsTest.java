@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The verdicts about leaders agree with who has really led. */
+/// The verdicts about leaders agree with who has really led.
 class LeaderVerdictsTest {
 
     private static final double HANDOVER_SECONDS = 4;
@@ -33,7 +33,7 @@ class LeaderVerdictsTest {
     @TempDir
     private Path directory;
 
-    /** Both faults drop the same messages. Only behind a partition, a short overlap is no handover. */
+    /// Both faults drop the same messages. Only behind a partition, a short overlap is no handover.
     @Test
     void agreeWithTheTimelineOfTheSameReport() {
         Set<Boolean> seen = new TreeSet<>();
@@ -86,7 +86,7 @@ class LeaderVerdictsTest {
         return longest;
     }
 
-    /** Both programs lead from the start, and 4 s are allowed. */
+    /// Both programs lead from the start, and 4 s are allowed.
     @Tag("proof")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

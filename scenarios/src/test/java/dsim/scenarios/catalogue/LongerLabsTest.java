@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.ObjectMapper;
 
-/** No lab fails only because it runs longer. */
+/// No lab fails only because it runs longer.
 class LongerLabsTest {
 
     @TempDir
     private Path directory;
 
-    /** Use {@code -Dseed} and {@code -Dcases} for other and more options. */
+    /// Use `-Dseed` and `-Dcases` for other and more options.
     static Stream<String> labs() {
         Random random = new Random(Long.getLong("seed", 8191));
         return Labs.ALL.stream()

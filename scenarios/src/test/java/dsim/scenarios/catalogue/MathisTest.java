@@ -15,7 +15,7 @@ import dsim.testkit.SeededTest;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** What {@code file-transfer-loss} expects. The formula is 11,584 bits / 40 ms · √(1.5 / loss). */
+/// What `file-transfer-loss` expects. The formula is 11,584 bits / 40 ms · √(1.5 / loss).
 class MathisTest {
 
     private static final double[] MEGABITS = {11.22, 6.48, 3.55, 2.05, 1.12};

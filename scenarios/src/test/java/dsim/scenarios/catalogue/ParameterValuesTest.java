@@ -42,13 +42,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Values of enumerated parameters do what their help promises, from the scenario's word to the events of the run.
- * {@link EveryValueIsTestedTest} lists the tests of all values.
- */
+/// Values of enumerated parameters do what their help promises, from the scenario's word to the events of the run.
+/// [EveryValueIsTestedTest] lists the tests of all values.
 class ParameterValuesTest {
 
-    /** The events of a run, and its result. */
+    /// The events of a run, and its result.
     private record Run(List<TraceEvent> events, RunResult result) {
 
         static Run of(Scenario scenario) {
@@ -66,7 +64,7 @@ class ParameterValuesTest {
             return events.stream().filter(event -> event.kind() == kind);
         }
 
-        /** The first message that a node has sent, in the hexadecimal digits of its transport. */
+        /// The first message that a node has sent, in the hexadecimal digits of its transport.
         String firstFrameOf(String node) {
             TraceEvent sent = all(Kind.SEND)
                     .filter(event -> event.node().host().equals(node))
@@ -94,7 +92,7 @@ class ParameterValuesTest {
 
     // ---- transports
 
-    /** Each TRANSPORT stands for the value, and the nodes exchange at least a dozen messages. */
+    /// Each TRANSPORT stands for the value, and the nodes exchange at least a dozen messages.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         datagram | stream | p: {run: bully, count: 6, params: {transport: TRANSPORT, answer-within: 1h, coordinator-within: 2h, probe-every: never}}
@@ -114,7 +112,7 @@ class ParameterValuesTest {
         assertEquals(Set.of(1), arrivalsOfEarlyMessages(streams));
     }
 
-    /** How often the messages of the first 10 s have arrived. */
+    /// How often the messages of the first 10 s have arrived.
     private static Set<Integer> arrivalsOfEarlyMessages(Run run) {
         Multiset<Long> arrivals =
                 run.all(Kind.DELIVER).map(TraceEvent::message).collect(Collectors.toCollection(HashMultiset::create));
@@ -126,7 +124,7 @@ class ParameterValuesTest {
 
     // ---- elections
 
-    /** The second node has the largest identity, and the third node the smallest. */
+    /// The second node has the largest identity, and the third node the smallest.
     @ParameterizedTest
     @ValueSource(strings = {"bully", "ring", "chang-roberts"})
     void theOrderDecidesWhoWins(String algorithm) {
@@ -162,7 +160,8 @@ class ParameterValuesTest {
 
     // ---- clocks
 
-    /** The node x begins 4 s ahead. Cristian's client should end at its server's time, and Berkeley's nodes at their average. */
+    /// The node x begins 4 s ahead. Cristian's client should end at its server's time, and Berkeley's nodes at their
+    /// average.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         0 | server: {run: time-server}, x: {run: cristian, clock: {offset: 4s}, params: {adjust: HOW}}
@@ -184,7 +183,7 @@ class ParameterValuesTest {
         assertEquals(Set.of(4.0), Set.copyOf(Lists.transform(none, Reading::ahead)));
     }
 
-    /** A true time, and how far the clock of x was ahead of it, in seconds. */
+    /// A true time, and how far the clock of x was ahead of it, in seconds.
     private record Reading(double at, double ahead) {}
 
     private static List<Reading> readings(Run run) {
@@ -198,7 +197,7 @@ class ParameterValuesTest {
         return readings;
     }
 
-    /** The largest change between two readings, beyond what a clock that runs 10 % fast or slow can do. */
+    /// The largest change between two readings, beyond what a clock that runs 10 % fast or slow can do.
     private static double largestSuddenChange(List<Reading> readings) {
         double largest = 0;
         for (int i = 1; i < readings.size(); i++) {
@@ -235,10 +234,8 @@ class ParameterValuesTest {
                         .out());
     }
 
-    /**
-     * The server answers after about 1 s of the year 2000, which began 946,684,800 s after 1970. NTP's answer has 48 bytes, and
-     * begins with version 4 and mode 4.
-     */
+    /// The server answers after about 1 s of the year 2000, which began 946,684,800 s after 1970. NTP's answer has 48
+    /// bytes, and begins with version 4 and mode 4.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         own   | .*server.*
@@ -284,7 +281,7 @@ class ParameterValuesTest {
 
     // ---- Bitcoin
 
-    /** The magic bytes are from Bitcoin Core's chain parameters. */
+    /// The magic bytes are from Bitcoin Core's chain parameters.
     @ParameterizedTest
     @CsvSource({"main, f9beb4d9", "test3, 0b110907", "test4, 1c163f28", "signet, 0a03cf40", "regtest, fabfb5da"})
     void aBitcoinClientSendsTheMagicOfItsNetwork(String network, String magic) {
@@ -344,7 +341,7 @@ class ParameterValuesTest {
 
     // ---- Chord, on the ring of Stoica et al. 2003. Its members 8, 42, 51 and 56 are the nodes n2, n7, n9 and n10.
 
-    /** The paper's section 5.1 describes both ways, and its figure 4 the lookup of 54. */
+    /// The paper's section 5.1 describes both ways, and its figure 4 the lookup of 54.
     @ParameterizedTest
     @CsvSource({"iterative, n2>n7 n7>n2 n2>n9 n9>n2", "recursive, n2>n7 n7>n9 n9>n2"})
     void aLookupReturnsToItsOriginOrIsPassedOn(String lookups, String hops) {
@@ -360,7 +357,7 @@ class ParameterValuesTest {
                         .collect(Collectors.joining(" ")));
     }
 
-    /** The fingers of member 8 start at 9, 10, 12, 16, 24 and 40. Its successor 14 owns the first three. */
+    /// The fingers of member 8 start at 9, 10, 12, 16, 24 and 40. Its successor 14 owns the first three.
     @Test
     void repairsTakeTheFingersInTurn() {
         assertEquals(
@@ -370,7 +367,7 @@ class ParameterValuesTest {
                 refreshedFingers("in-turn"));
     }
 
-    /** Each count is binomial, with a mean of 100 and a standard deviation of 8.2. */
+    /// Each count is binomial, with a mean of 100 and a standard deviation of 8.2.
     @Test
     void repairsDrawEachFingerEquallyOften() {
         List<Integer> refreshed = refreshedFingers("random");
@@ -381,7 +378,7 @@ class ParameterValuesTest {
         assertNotEquals(refreshedFingers("in-turn"), refreshed);
     }
 
-    /** The starts of the fingers that member 8 looks up in its first 300 repairs. */
+    /// The starts of the fingers that member 8 looks up in its first 300 repairs.
     private static List<Integer> refreshedFingers(String refresh) {
         Run run = Run.of(ChangedScenario.of("chord-paper-ring; workload=[]; expect=[]; stop={at: 310s}"
                 + "; nodes.n.params.lookups=recursive; nodes.n.params.stabilise-every=1s; nodes.n.params.refresh="
@@ -398,7 +395,7 @@ class ParameterValuesTest {
         return starts.subList(0, 300);
     }
 
-    /** A frame of dsim contains the name of its sender. */
+    /// A frame of dsim contains the name of its sender.
     @ParameterizedTest
     @ValueSource(strings = {"datagram", "stream"})
     void clientsStoreAndQueryInDsimsFormat(String transport) {
@@ -411,7 +408,8 @@ class ParameterValuesTest {
         }
     }
 
-    /** A pickle begins with the byte 0x80. The course's nodes all run on 127.0.0.1, so only a live ring gets beyond the lookup. */
+    /// A pickle begins with the byte 0x80. The course's nodes all run on 127.0.0.1, so only a live ring gets beyond the
+    /// lookup.
     @Test
     void ringAndClientsSendPicklesInTheCoursesFormat() {
         Run run = ringWithClients("dialect: f24, ports: [1]");
@@ -442,7 +440,7 @@ class ParameterValuesTest {
         return values;
     }
 
-    /** Zave 2017: the original rules adopt a dead successor, and the corrected rules ask it first. */
+    /// Zave 2017: the original rules adopt a dead successor, and the corrected rules ask it first.
     @Test
     void onlyTheOriginalRulesLoseTheRing() {
         String corrected = Stream.of("emma", "carla", "frank", "anna", "david", "ben")
@@ -454,7 +452,7 @@ class ParameterValuesTest {
         assertFalse(Run.of(ChangedScenario.of(scenario + corrected)).passes());
     }
 
-    /** Three bits give eight identifiers, so at least two of nine keys have the same identifier. */
+    /// Three bits give eight identifiers, so at least two of nine keys have the same identifier.
     @ParameterizedTest
     @CsvSource({"none, true", "shared-value, false"})
     void keysWithOneIdentifierKeepTheirValuesOnlyWithoutTheBug(String bug, boolean areKept) {

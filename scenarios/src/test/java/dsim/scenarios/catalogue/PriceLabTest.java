@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The arbitrage lab with a student's own prices. */
+/// The arbitrage lab with a student's own prices.
 class PriceLabTest {
 
     private static final String LAB = "run arbitrage-bellman-ford --json --set nodes.feed.params.script=prices.csv";
@@ -93,7 +93,8 @@ class PriceLabTest {
         assertEquals(cycles, found(report));
     }
 
-    /** The last row arrives late. It refutes the assumption that a dollar buys 1 / 1.1 euros, unless its price is good enough. */
+    /// The last row arrives late. It refutes the assumption that a dollar buys 1 / 1.1 euros, unless its price is good
+    /// enough.
     @ParameterizedTest
     @CsvSource({"0, 0.85, fail", "0, 0.90, pass", "0.5, 0.85, pass"})
     void noticesACycleThatNeededAnAssumedPrice(String quotedAt, String price, String verdict) throws IOException {

@@ -14,10 +14,8 @@ import org.jgrapht.alg.shortestpath.NegativeCycleDetectedException;
 import org.jgrapht.graph.DefaultWeightedEdge;
 import org.jgrapht.graph.SimpleDirectedWeightedGraph;
 
-/**
- * A generated table of rounded prices, with JGraphT's opinion of it. The seed's lowest four bits choose the kind of table. From the
- * seed 64 on, the smallest prices have a single digit, and the planted gain is between 0.5 % and 3 %.
- */
+/// A generated table of rounded prices, with JGraphT's opinion of it. The seed's lowest four bits choose the kind of
+/// table. From the seed 64 on, the smallest prices have a single digit, and the planted gain is between 0.5 % and 3 %.
 final class PriceTable {
 
     private record Row(String base, String quote, BigDecimal price) {}
@@ -64,7 +62,7 @@ final class PriceTable {
         return "C" + (char) ('A' + currency / 26) + (char) ('A' + currency % 26);
     }
 
-    /** The currencies of the exchange that pays too much, if the table has such an exchange. */
+    /// The currencies of the exchange that pays too much, if the table has such an exchange.
     List<String> planted() {
         return planted;
     }
@@ -75,17 +73,17 @@ final class PriceTable {
                 .collect(Collectors.joining("", "base,quote,price\n", ""));
     }
 
-    /** The rows without a header, each with a time. */
+    /// The rows without a header, each with a time.
     String rowsAt(int second) {
         return csv().lines().skip(1).map(row -> second + "," + row + "\n").collect(Collectors.joining());
     }
 
-    /** Whether a cycle pays, however the prices were rounded. */
+    /// Whether a cycle pays, however the prices were rounded.
     boolean hasClearOpportunity() {
         return hasCycle(price -> 1e-6 - Math.log1p(-0.501 * Math.pow(10, -decimals) / price));
     }
 
-    /** Whether a cycle pays although each exchange costs a share that depends on its price. */
+    /// Whether a cycle pays although each exchange costs a share that depends on its price.
     boolean hasCycle(DoubleUnaryOperator fee) {
         Graph<String, DefaultWeightedEdge> graph = new SimpleDirectedWeightedGraph<>(DefaultWeightedEdge.class);
         for (Row row : rows) {

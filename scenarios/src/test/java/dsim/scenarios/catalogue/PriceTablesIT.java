@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A table of prices has one answer: simulated, replayed, offline and live, and with either search. JGraphT is the oracle. */
+/// A table of prices has one answer: simulated, replayed, offline and live, and with either search. JGraphT is the
+/// oracle.
 class PriceTablesIT {
 
     @TempDir
@@ -32,7 +33,8 @@ class PriceTablesIT {
                 .mapToObj(seed -> Arguments.of(List.of(3, 8, 20).get(seed % 3), seed));
     }
 
-    /** The seed 1 quotes every pair, so 70 currencies reach the limit of 100 cycles. The seed 14 quotes only some pairs. */
+    /// The seed 1 quotes every pair, so 70 currencies reach the limit of 100 cycles. The seed 14 quotes only some
+    /// pairs.
     static Stream<Arguments> large() {
         return Stream.concat(
                 IntStream.range(16, 64)
@@ -86,7 +88,7 @@ class PriceTablesIT {
         return IntStream.range(0, 16);
     }
 
-    /** Each table needs several datagrams, and arrives while the prices of the previous table are in effect. */
+    /// Each table needs several datagrams, and arrives while the prices of the previous table are in effect.
     @ParameterizedTest
     @MethodSource("kinds")
     @Tag("proof")
@@ -120,7 +122,7 @@ class PriceTablesIT {
                         .asInt());
     }
 
-    /** A single new price makes a cycle with the prices of a large table, until the next price ends it. */
+    /// A single new price makes a cycle with the prices of a large table, until the next price ends it.
     @Test
     void aCycleOfOldAndNewPricesCounts() throws IOException {
         Files.writeString(directory.resolve("prices.csv"), new PriceTable(24, 0).rowsAt(0) + """

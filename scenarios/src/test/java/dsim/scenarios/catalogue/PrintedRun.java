@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The JSON report of a run, for tests that compare its numbers with a calculation. */
+/// The JSON report of a run, for tests that compare its numbers with a calculation.
 record PrintedRun(JsonNode json) {
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.])[-−]?\\d+([.,]\\d+)*");
 
-    /** Runs a command, whose words are separated by spaces, with a {@code --set} for each setting. */
+    /// Runs a command, whose words are separated by spaces, with a `--set` for each setting.
     static PrintedRun of(Path directory, int exitCode, String command, String... settings) {
         List<String> words = new ArrayList<>(List.of((command + " --json").split(" ")));
         Stream.of(settings).forEach(setting -> words.add("--set=" + setting));
@@ -35,7 +35,7 @@ record PrintedRun(JsonNode json) {
         return number("/metrics/" + name + (json.at("/metrics/" + name).isObject() ? "/value" : ""));
     }
 
-    /** The number of sent messages of each type. */
+    /// The number of sent messages of each type.
     Map<String, Integer> messages() {
         return json.requiredAt("/metrics/messages.by-type")
                 .propertyStream()
@@ -54,7 +54,7 @@ record PrintedRun(JsonNode json) {
                 .toList();
     }
 
-    /** The only sentence of the answer that contains a word. */
+    /// The only sentence of the answer that contains a word.
     String sentence(String word) {
         List<String> found = json.get("answer")
                 .valueStream()
@@ -65,7 +65,7 @@ record PrintedRun(JsonNode json) {
         return found.getFirst();
     }
 
-    /** The numbers in a text, separated by spaces. */
+    /// The numbers in a text, separated by spaces.
     static String numbersIn(String text) {
         return NUMBER.matcher(text)
                 .results()

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Exercises of textbooks and courses, typed as they are printed. The expected values are their published answers. */
+/// Exercises of textbooks and courses, typed as they are printed. The expected values are their published answers.
 class PublishedExercisesTest {
 
     @TempDir
@@ -86,14 +86,15 @@ class PublishedExercisesTest {
         run("berkeley --clock 0s,25min,-10min").has("/round/0/correction", 300).has("/round/1/correction", -1200);
     }
 
-    /** The differences are 0, +20 s and +40 s. */
+    /// The differences are 0, +20 s and +40 s.
     @ParameterizedTest
     @CsvSource({"'23:59:50,0:00:10,0:00:30', 00:00:10", "'0:00,0:00:20,0:00:40', 00:00:20"})
     void averageClocksAroundMidnight(String clocks, String average) {
         run("berkeley --clock " + clocks).prints("average, " + average + ".");
     }
 
-    /** The lab's other offsets are +25 s, -40 s and +60 s, so the five clocks are on average 9 s ahead of the master's clock. */
+    /// The lab's other offsets are +25 s, -40 s and +60 s, so the five clocks are on average 9 s ahead of the master's
+    /// clock.
     @Test
     void countOffsetsFromATimeOfDay() {
         run("berkeley --clock master=12:00 --clock sols=0s").prints("average, 12:00:09.");
@@ -106,7 +107,7 @@ class PublishedExercisesTest {
                 .prints("phone 10:54:28.342 20 ms", "to 10:54:28.352 ± 2 ms.");
     }
 
-    /** The reply arrives when the phone shows 5:08:15.900. */
+    /// The reply arrives when the phone shows 5:08:15.900.
     @Test
     void correctAClientThatAsksAtAGivenTime() {
         run("cristian --clock 5:09:25.300,5:08:15.100 --latency 400ms").prints("05:09:25.700 ± 400 ms +1 min 9.8 s");
@@ -118,7 +119,7 @@ class PublishedExercisesTest {
                 .prints("80 → 16 → 32 → 45", "finger of 80", "81, 82, 84, 88, 96 96", "6 112 112", "7 16 16");
     }
 
-    /** Only the fingers of node 16 start at 17. */
+    /// Only the fingers of node 16 start at 17.
     @Test
     void listTheStartersFingersInJson() {
         Shell.Said said = dsim("run chord --bits 7 --ids 16,32,45,80,96,112 --starter 16 --key 20 --json");
@@ -134,7 +135,7 @@ class PublishedExercisesTest {
                 .prints("10:54:28.352 ± ?", "Lower min-delay.");
     }
 
-    /** 3:00 is the master's time, and the average 3:05 is 11,100 s after midnight. */
+    /// 3:00 is the master's time, and the average 3:05 is 11,100 s after midnight.
     @Test
     void measureNoErrorAgainstMidnight() {
         Shell.Said said = dsim("run berkeley --clock 3:00,3:25,2:50 --details --out saved");

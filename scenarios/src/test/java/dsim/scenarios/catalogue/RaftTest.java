@@ -12,7 +12,7 @@ import dsim.testkit.SeededTest;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Raft's leader, and its answers to clients. */
+/// Raft's leader, and its answers to clients.
 class RaftTest {
     private static RunResult run(String faults) {
         return ScenarioRun.of(Scenario.parse("{stop: {at: 10s}, nodes: {n: {run: raft, count: 3}},"

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that restarts while answers are on their way does not take them for answers to its new requests. */
+/// A node that restarts while answers are on their way does not take them for answers to its new requests.
 class RestartedRequestsTest {
     private static void assertPasses(String yaml) {
         Scenario scenario = Scenario.parse(yaml);
@@ -44,7 +44,7 @@ class RestartedRequestsTest {
                 """);
     }
 
-    /** An answer of another type than the request expects would make the node throw. */
+    /// An answer of another type than the request expects would make the node throw.
     @Test
     void inChord() {
         assertPasses("""

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The labs with nodes that restart, or that do not start together. */
+/// The labs with nodes that restart, or that do not start together.
 class RestartsAndLateStartsTest {
 
     private static final String RING = "ring-process-five-starts";
@@ -14,7 +14,8 @@ class RestartsAndLateStartsTest {
     @TempDir
     private Path directory;
 
-    /** The one election of p5 costs 2n messages on the ring, d(d + 1) + n − 1 with Bully, and d + 2n with Chang and Roberts. */
+    /// The one election of p5 costs 2n messages on the ring, d(d + 1) + n − 1 with Bully, and d + 2n with Chang and
+    /// Roberts.
     @ParameterizedTest
     @CsvSource({"ring, 1ms, 16", "ring, 200ms, 16", "bully, 1ms, 19", "chang-roberts, 1ms, 19"})
     void staggeredStartsCauseNoElection(String algorithm, String every, int messages) {
@@ -30,7 +31,7 @@ class RestartsAndLateStartsTest {
                 .has("/metrics/election.messages", messages);
     }
 
-    /** A lap costs one message less if a node is down. */
+    /// A lap costs one message less if a node is down.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             faults=[{at: 2s, for: 1s, crash: p3}] | 32
@@ -68,10 +69,9 @@ class RestartsAndLateStartsTest {
                 .prints("stop.at=");
     }
 
-    /**
-     * The two peers ask each other every 13 s: peer2 at 17.08 s, 30.08 s and so on. A peer that is cut off is reported 36 s after the
-     * first request that it misses. The report about peer1 is true only if peer1 was down for one of the three requests.
-     */
+    /// The two peers ask each other every 13 s: peer2 at 17.08 s, 30.08 s and so on. A peer that is cut off is reported
+    /// 36 s after the first request that it misses. The report about peer1 is true only if peer1 was down for one of
+    /// the three requests.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {at: 20s, for: 1s, crash: peer1}     | 90s |

@@ -25,7 +25,7 @@ class ShortAnswersTest {
         return Shell.in(directory).run(line.split(" "));
     }
 
-    /** Both streams of a command, in which any white space is one blank. */
+    /// Both streams of a command, in which any white space is one blank.
     private String brief(String line) {
         Shell.Said said = dsim(line + " --brief");
         return (said.out() + said.err()).replaceAll("[\\s\u00a0]+", " ");
@@ -76,7 +76,7 @@ class ShortAnswersTest {
         }
     }
 
-    /** 0.9 × 1.25 / 1.1 = 1.0227273, and three prices of 32 bits may be off by 0.000018 %. */
+    /// 0.9 × 1.25 / 1.1 = 1.0227273, and three prices of 32 bits may be off by 0.000018 %.
     @Test
     void printOnlyTheDigitsOfAGainThatThePricesSupport() {
         WorkedExample.of(directory, "arbitrage").prints("gains 2.2727 %").printsWith("--narrate", "(+2.2727 %)");

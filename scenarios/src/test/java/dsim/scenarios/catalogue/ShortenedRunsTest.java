@@ -22,13 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The answers of runs that end before, or long after, the nodes have done their work. */
+/// The answers of runs that end before, or long after, the nodes have done their work.
 class ShortenedRunsTest {
 
     @TempDir
     private Path directory;
 
-    /** The lab's peer crashes at 85 s, and three missed replies take at least 39 s. */
+    /// The lab's peer crashes at 85 s, and three missed replies take at least 39 s.
     @Test
     void aCheckThatPassesAtThePlannedEndBlamesNobody() {
         PrintedRun run = PrintedRun.of(directory, 1, "run gossip --until 2min");
@@ -78,7 +78,7 @@ class ShortenedRunsTest {
         assertEquals(isWarned, sweep.err().contains("--until"), sweep.err());
     }
 
-    /** The lab's first request is planned for 12 s, and the other three for 90 s or later. */
+    /// The lab's first request is planned for 12 s, and the other three for 90 s or later.
     @Test
     void anInterruptedRunHasNoVerdictAndMissesNoLaterRequest() {
         RunResult run = ScenarioRun.of(ChangedScenario.of("chord-lab; nodes.n.count=3"), event -> {
@@ -110,7 +110,7 @@ class ShortenedRunsTest {
         assertEquals("1 1", PrintedRun.numbersIn(new RunReport(run).document().summary()));
     }
 
-    /** One peer starts every 3 s from 1 s on, so ten peers start within 30 s. */
+    /// One peer starts every 3 s from 1 s on, so ten peers start within 30 s.
     @Test
     void aMeasuredSizeThatWasCutOffIsNamed() throws IOException {
         Files.writeString(directory.resolve("s.yaml"), """
@@ -132,7 +132,7 @@ class ShortenedRunsTest {
         assertEquals(75e9, run.number("/virtualNanos"));
     }
 
-    /** The leader crashes at 5 s, and nobody notices that. */
+    /// The leader crashes at 5 s, and nobody notices that.
     @Test
     void aFailedWindowSaysHowLongTheConditionHasNotHeld() {
         PrintedRun run = PrintedRun.of(

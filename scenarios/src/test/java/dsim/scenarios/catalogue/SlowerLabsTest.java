@@ -11,11 +11,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** On a slow network, a lab's requests, faults and end wait until the nodes are ready. */
+/// On a slow network, a lab's requests, faults and end wait until the nodes are ready.
 @Tag("proof")
 class SlowerLabsTest {
 
-    /** The released digests lack the events with which small rings now report their fingers. */
+    /// The released digests lack the events with which small rings now report their fingers.
     private static final String FEWER_FINGER_EVENTS = "--set=nodes.n.params.report-all-fingers=false";
 
     @TempDir
@@ -25,7 +25,8 @@ class SlowerLabsTest {
         return WorkedExample.of(directory, lab, settings).hasVerdict("pass");
     }
 
-    /** The lab's first request is meant to meet a growing ring, where it may miss the owner. Here it comes before the joins. */
+    /// The lab's first request is meant to meet a growing ring, where it may miss the owner. Here it comes before the
+    /// joins.
     @ParameterizedTest
     @ValueSource(strings = {"1s", "3s"})
     void chordLooksKeysUpInTheFinishedRing(String latency) {
@@ -33,13 +34,13 @@ class SlowerLabsTest {
                 .has("/metrics/chord.failures", 0);
     }
 
-    /** Each of the ten peers has ten messages. */
+    /// Each of the ten peers has ten messages.
     @Test
     void aGossipPeerCrashesAfterItsLastMessage() {
         run("gossip-lab", "network.latency=3s").has("/metrics/gossip.coverage/messages", 100);
     }
 
-    /** The subscription and the prices need 12 s, and the lab usually ends after 10 s. */
+    /// The subscription and the prices need 12 s, and the lab usually ends after 10 s.
     @Test
     void theDetectorGetsItsPrices() {
         run("arbitrage-bellman-ford", "network.latency=6s", "stop.round-trips=1", "nodes.detector.params.max-age=10s")
@@ -52,7 +53,7 @@ class SlowerLabsTest {
                 .has("/virtualNanos", 90e9, 0);
     }
 
-    /** The digests come from 0.11.0, whose results were right on these networks. */
+    /// The digests come from 0.11.0, whose results were right on these networks.
     @ParameterizedTest
     @CsvSource({
         "gossip-lab, 60ms, c5c3745934c102ffb749d7bc46941026",
@@ -68,7 +69,8 @@ class SlowerLabsTest {
                 .assertSays(0, digest);
     }
 
-    /** With 24 nodes, the put of lime could wait for the joins within two minutes, but its get could not. The digest is from 0.11.0. */
+    /// With 24 nodes, the put of lime could wait for the joins within two minutes, but its get could not. The digest is
+    /// from 0.11.0.
     @Test
     void aShortRunKeepsTheOrderOfItsRequests() {
         Shell.in(directory)
@@ -76,7 +78,7 @@ class SlowerLabsTest {
                 .assertSays(0, "ef56d597fb9b9b3d172d3bbaaba3ab22");
     }
 
-    /** The crash waits 10 × (4 s − 2 s), and the last request waits for 16 further joins of 3 s each. */
+    /// The crash waits 10 × (4 s − 2 s), and the last request waits for 16 further joins of 3 s each.
     @ParameterizedTest
     @CsvSource({
         "gossip-lab, --latency=2s, 100s, 105s, true",

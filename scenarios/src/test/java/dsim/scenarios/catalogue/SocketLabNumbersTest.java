@@ -7,13 +7,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The numbers of the labs on first sockets and on the GCD client, each worked out from the protocol. */
+/// The numbers of the labs on first sockets and on the GCD client, each worked out from the protocol.
 class SocketLabNumbersTest {
 
     @TempDir
     private Path directory;
 
-    /** A datagram takes 30 ms each way, and the server works for 7 ms. TCP's handshake adds a round trip. */
+    /// A datagram takes 30 ms each way, and the server works for 7 ms. TCP's handshake adds a round trip.
     @ParameterizedTest
     @CsvSource({"udp, UDP, 67", "tcp, TCP, 127"})
     void anAnswerTakesItsRoundTrips(String transport, String name, int millis) {
@@ -32,7 +32,7 @@ class SocketLabNumbersTest {
                 .prints(name + ", lucky has its answer after " + millis + " ms: \"A Z-9 Z\"");
     }
 
-    /** The texts arrive at 510 and 530 ms, and take 100 ms each. So the second answer arrives at 720 ms. */
+    /// The texts arrive at 510 and 530 ms, and take 100 ms each. So the second answer arrives at 720 ms.
     @Test
     void theSecondClientWaitsForTheFirst() {
         WorkedExample.of(
@@ -55,7 +55,7 @@ class SocketLabNumbersTest {
                 .prints("unlucky gives up after 3 s", "3000 ms", "20 ms: \"SECOND\"");
     }
 
-    /** The list takes two round trips of 20 ms. All five greetings then share one timeout of 1.5 s. */
+    /// The list takes two round trips of 20 ms. All five greetings then share one timeout of 1.5 s.
     @Test
     void theClientWaitsOnceForAllSilentMembers() {
         WorkedExample.of(directory, "gcd-greetings", "network.latency=10ms")
@@ -74,7 +74,7 @@ class SocketLabNumbersTest {
                         "silent no answer within 1500 ms");
     }
 
-    /** The list and a greeting take 40 ms each, and the slowest member waits for 1.2 s. */
+    /// The list and a greeting take 40 ms each, and the slowest member waits for 1.2 s.
     @Test
     void theClientFinishesWithItsLastAnswer() {
         WorkedExample.of(

@@ -32,11 +32,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Over drawn configurations, every exact figure that theory prints equals the measurement, and every bound holds. */
+/// Over drawn configurations, every exact figure that theory prints equals the measurement, and every bound holds.
 class TheoryHoldsTest {
     private static final int CONFIGURATIONS = Integer.getInteger("configurations", 150);
 
-    /** In a template, {@code <a|b>} is one of the alternatives. */
+    /// In a template, `<a|b>` is one of the alternatives.
     private static final Pattern CHOICE = Pattern.compile("<([^<>]*)>");
 
     private static final String NETWORK = """
@@ -46,7 +46,7 @@ class TheoryHoldsTest {
         faults: [<||{at: <1s|5010ms|5600ms|15s>, <|for: 2s, ><crash|crash|pause>: <p1|p4|p4|[p2, p4]>}>]
         """;
 
-    /** A statement with numbers, and what the run must have measured. */
+    /// A statement with numbers, and what the run must have measured.
     private record Claim(String pattern, BiPredicate<double[], RunResult> holds) {}
 
     private static final Claim TOTAL =
@@ -162,7 +162,7 @@ class TheoryHoldsTest {
                                 .allMatch(seconds -> said[0] - 0.9 <= seconds && seconds <= said[1])));
     }
 
-    /** The formula is an approximation, and each run has one ring. */
+    /// The formula is an approximation, and each run has one ring.
     @Test
     @Tag("proof")
     void forChord() {

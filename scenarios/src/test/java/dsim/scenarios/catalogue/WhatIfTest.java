@@ -29,11 +29,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every lab answers "what if?": under faults, late starts and other sizes, its verdict and its answer agree with {@link LabGoals}. */
+/// Every lab answers "what if?": under faults, late starts and other sizes, its verdict and its answer agree with
+/// [LabGoals].
 class WhatIfTest {
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
 
-    /** A lab, with the group whose size varies, the times of an early and a late crash, and fewer seeds if it is slow. */
+    /// A lab, with the group whose size varies, the times of an early and a late crash, and fewer seeds if it is slow.
     record Lab(
             String scenario,
             Function<LabGoals, LabGoals.Goal> goal,

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The output of {@code dsim run}, for tests that compare its numbers with arithmetic. */
+/// The output of `dsim run`, for tests that compare its numbers with arithmetic.
 record WorkedExample(Shell shell, List<String> command, JsonNode json) {
 
     static WorkedExample of(Path directory, String scenario, String... settings) {
@@ -23,7 +23,7 @@ record WorkedExample(Shell shell, List<String> command, JsonNode json) {
         return of(directory, command);
     }
 
-    /** The output of a command line whose words contain no blanks. */
+    /// The output of a command line whose words contain no blanks.
     static WorkedExample ofCommand(Path directory, String line) {
         return of(directory, List.of(line.split(" ")));
     }
@@ -49,7 +49,7 @@ record WorkedExample(Shell shell, List<String> command, JsonNode json) {
         return this;
     }
 
-    /** Asserts parts of the short answer, in which any white space is one blank. */
+    /// Asserts parts of the short answer, in which any white space is one blank.
     WorkedExample prints(String... parts) {
         return printsWith("--brief", parts);
     }
@@ -61,7 +61,7 @@ record WorkedExample(Shell shell, List<String> command, JsonNode json) {
         return this;
     }
 
-    /** Asserts the number at a JSON pointer. */
+    /// Asserts the number at a JSON pointer.
     WorkedExample has(String pointer, double expected) {
         return has(pointer, expected, 1e-6);
     }
@@ -74,7 +74,7 @@ record WorkedExample(Shell shell, List<String> command, JsonNode json) {
         return this;
     }
 
-    /** Asserts the number of sent messages of some types. */
+    /// Asserts the number of sent messages of some types.
     WorkedExample sends(Map<String, Integer> byType) {
         byType.forEach((type, count) -> has("/metrics/messages.by-type/" + type, count));
         return this;

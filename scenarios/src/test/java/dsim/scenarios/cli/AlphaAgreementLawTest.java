@@ -20,10 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/**
- * Forty students run {@code measure alpha}, each with five seeds of their own. Their intervals contain the true values, and they reach the
- * same conclusion. Use {@code -Dseed} for other students.
- */
+/// Forty students run `measure alpha`, each with five seeds of their own. Their intervals contain the true values, and
+/// they reach the same conclusion. Use `-Dseed` for other students.
 @Tag("proof")
 class AlphaAgreementLawTest {
 
@@ -32,7 +30,7 @@ class AlphaAgreementLawTest {
     private static final int LINKS = 2;
     private static final long FIRST_SEED = 2001 + STUDENTS * SEEDS * Long.getLong("seed", 0);
 
-    /** If 94 % of the intervals are right, a smaller share of 40 is right once in 2,000 times. */
+    /// If 94 % of the intervals are right, a smaller share of 40 is right once in 2,000 times.
     private static final double RIGHT_INTERVALS_MIN = 0.8;
 
     private static final double RIGHT_CONCLUSIONS_MIN = 0.95;
@@ -40,7 +38,7 @@ class AlphaAgreementLawTest {
     @TempDir
     private Path directory;
 
-    /** The exact law needs no bootstrap. If that law were not fitted, the conclusion would be "untested". */
+    /// The exact law needs no bootstrap. If that law were not fitted, the conclusion would be "untested".
     @ParameterizedTest
     @CsvSource({"0, 2000, 3", "-1, 10000, 2.5"})
     void studentsOfPreferentialAttachmentConfirmTheory(int attractiveness, int peers, double theory) {
@@ -52,7 +50,7 @@ class AlphaAgreementLawTest {
         assertShare("theory", RIGHT_INTERVALS_MIN, rows, row -> contains(row, "alphaLaw", theory));
     }
 
-    /** These joins overlap: a peer needs about 60 ms to make its links. */
+    /// These joins overlap: a peer needs about 60 ms to make its links.
     @ParameterizedTest
     @CsvSource({"0, 3", "1, 3.5"})
     void studentsOfTheirOwnScenarioConfirmTheory(int attractiveness, double theory) throws IOException {
@@ -107,7 +105,7 @@ class AlphaAgreementLawTest {
         assertAgreement(study, ofStudents(study), "no");
     }
 
-    /** The median of 1,000 other overlays stands for the true median. */
+    /// The median of 1,000 other overlays stands for the true median.
     private void assertAgreement(String study, List<JsonNode> rows, String conclusion) {
         double median =
                 row(study + " --bootstrap 0", 1, 1000).get("alphaMedian").asDouble();

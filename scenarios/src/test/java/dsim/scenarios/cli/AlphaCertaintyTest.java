@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** {@code measure alpha} gives an interval and fits the exact law only where they can be trusted. */
+/// `measure alpha` gives an interval and fits the exact law only where they can be trusted.
 class AlphaCertaintyTest {
 
     @TempDir
@@ -44,7 +44,7 @@ class AlphaCertaintyTest {
         assertEquals(advisesSeeds, text.contains("five seeds"), text);
     }
 
-    /** Theory has 3 + a/m with m = 2 links. */
+    /// Theory has 3 + a/m with m = 2 links.
     @Test
     void writesTheExactLawAndTheConclusionIntoJsonAndCsv() throws IOException {
         String json = measure("--rules preferential,uniform --attractiveness=-1,0,2 --sizes 1001 --json --csv a.csv");
@@ -85,7 +85,7 @@ class AlphaCertaintyTest {
                         .findValuesAsString("name"));
     }
 
-    /** With 4 peers, preferential attachment has no exact law, so its cell is a dash. */
+    /// With 4 peers, preferential attachment has no exact law, so its cell is a dash.
     @Test
     void theShownAlphaEqualsTheTableOfTheShortAnswer() {
         String study = "--rules top-half,uniform,preferential --attractiveness 0 --sizes 4,12,100 --seeds 1..5";

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The text of {@code measure alpha} begins with the best estimate, prints the computed intervals, and is short. */
+/// The text of `measure alpha` begins with the best estimate, prints the computed intervals, and is short.
 class AlphaReportTest {
     private static final String PREFERENTIAL = "--rules preferential --attractiveness 0 --bootstrap 0 ";
 
@@ -46,7 +46,7 @@ class AlphaReportTest {
         assertThat(largest.propertyNames()).noneMatch(name -> name.startsWith("alphaQuoted"));
     }
 
-    /** Only a weight k + a builds a power law. With two links for each new peer, its exponent is 3 + a / 2. */
+    /// Only a weight k + a builds a power law. With two links for each new peer, its exponent is 3 + a / 2.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         uniform --sizes 300 --seeds 1..2                                   | No overlay clearly follows a power law.
@@ -83,7 +83,7 @@ class AlphaReportTest {
         }
     }
 
-    /** Peer n links to peer 400/n, so that a few peers have many links. */
+    /// Peer n links to peer 400/n, so that a few peers have many links.
     @Test
     void givesTheUsersGraphTheIntervalOfItsPooledFit() throws IOException {
         Files.write(
@@ -168,7 +168,7 @@ class AlphaReportTest {
         assertThat(measure("--details").lines()).hasSizeLessThanOrEqualTo(60);
     }
 
-    /** The published claim begins at about 20 peers, and only the rule capped-random comes near its values. */
+    /// The published claim begins at about 20 peers, and only the rule capped-random comes near its values.
     @Test
     void explainsTheClaimWithTheUsualFitOfTheCappedRule() {
         measure("--rules capped-random,uniform --sizes 10,100 --seeds 1..2 --bootstrap 0");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.ObjectMapper;
 
-/** The default seeds of {@code measure alpha} suffice for overlays of a lab's size. */
+/// The default seeds of `measure alpha` suffice for overlays of a lab's size.
 class AlphaSeedsTest {
 
     @TempDir

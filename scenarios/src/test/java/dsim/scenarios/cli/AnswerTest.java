@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A command ends with its answer, and its short form fits a terminal. */
+/// A command ends with its answer, and its short form fits a terminal.
 class AnswerTest {
 
     @TempDir
@@ -84,7 +84,7 @@ class AnswerTest {
                 .toList();
     }
 
-    /** The README's run has no leader from 5.0 to 8.6 s, from 13.6 to 15.1 s and from 19.1 to 20.6 s. */
+    /// The README's run has no leader from 5.0 to 8.6 s, from 13.6 to 15.1 s and from 19.1 to 20.6 s.
     @Test
     void countsTheGapsInEveryForm() {
         for (String form : List.of("--brief", "--details", "--json")) {
@@ -175,7 +175,7 @@ class AnswerTest {
         Shell.in(directory).run("run", "s.yaml", "--json").assertSays(ExitCode.OK, "\"verdict\": \"pass\"");
     }
 
-    /** Detection takes 2.5 s at least, so no election ends 1 s after the crash. */
+    /// Detection takes 2.5 s at least, so no election ends 1 s after the crash.
     @Test
     void saysWhichRunsAMeanLacks() throws IOException {
         Files.writeString(directory.resolve("s.yaml"), """
@@ -193,7 +193,7 @@ class AnswerTest {
                         "it is biased");
     }
 
-    /** What each scenario gives as expected, in the words of its answer. */
+    /// What each scenario gives as expected, in the words of its answer.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         chord-original-loses-ring    | At the end, emma has no live successor: it has lost the ring.
@@ -275,7 +275,7 @@ class AnswerTest {
         assertFalse(brief("run bully-leader-crash", 80).contains("\u001b"));
     }
 
-    /** No graph on four vertices gives 4.8; the half graph has no tail. */
+    /// No graph on four vertices gives 4.8; the half graph has no tail.
     @Test
     void setsTheClaimBesideTheMeasuredValue() {
         Shell.in(directory)
@@ -317,7 +317,7 @@ class AnswerTest {
         Shell.in(directory).run("explain", "usual-fit").assertSays(ExitCode.OK, "estimate of α");
     }
 
-    /** With 16 live nodes and a dead leader, a ring costs 33 messages if one starts, and 16 · 33 = 528 if all do. */
+    /// With 16 live nodes and a dead leader, a ring costs 33 messages if one starts, and 16 · 33 = 528 if all do.
     @Test
     void comparesElectionsInTheSameSituation() {
         Shell.in(directory)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the programs of the README and of the page "Java API" as these pages say. */
+/// Runs the programs of the README and of the page "Java API" as these pages say.
 @Tag("packaged")
 @Tag("proof")
 class ApiPageIT {

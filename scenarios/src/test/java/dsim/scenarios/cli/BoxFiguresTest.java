@@ -28,7 +28,7 @@ import org.w3c.dom.NodeList;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The main figures of the arbitrage and Bitcoin labs show the values of their answers. */
+/// The main figures of the arbitrage and Bitcoin labs show the values of their answers.
 class BoxFiguresTest {
 
     private static final String PRICES = "time,base,quote,price\n0,EUR,USD,1.10\n0,GBP,USD,1.25\n0,EUR,GBP,0.90\n";
@@ -40,7 +40,7 @@ class BoxFiguresTest {
         this.directory = directory;
     }
 
-    /** Runs a command, which writes the figure, and returns its report. */
+    /// Runs a command, which writes the figure, and returns its report.
     private JsonNode draw(String command) {
         Shell.Said said = Shell.in(directory).run((command + " --svg figure.svg --json").split(" ", -1));
         assertThat(directory.resolve("figure.svg")).as(said.err()).exists();
@@ -73,7 +73,7 @@ class BoxFiguresTest {
         return Double.parseDouble(elements("text").get(texts().indexOf(text)).getAttribute(axis));
     }
 
-    /** The dash pattern of each arrow. */
+    /// The dash pattern of each arrow.
     private List<String> arrows() throws Exception {
         return elements("path").stream()
                 .map(path -> path.getAttribute("stroke-dasharray"))
@@ -87,7 +87,7 @@ class BoxFiguresTest {
                 .count();
     }
 
-    /** 100 / 1.1 = 90.9091, times 0.9 is 81.8182, and times 1.25 is 102.273. */
+    /// 100 / 1.1 = 90.9091, times 0.9 is 81.8182, and times 1.25 is 102.273.
     @ParameterizedTest
     @ValueSource(strings = {"run arbitrage --script", "live arbitrage --offline"})
     void drawsTheCycleWithItsRatesAmountsAndGain(String command) throws Exception {
@@ -120,7 +120,7 @@ class BoxFiguresTest {
         }
     }
 
-    /** 102.273 × 0.99³ = 99.2351. */
+    /// 102.273 × 0.99³ = 99.2351.
     @Test
     void dashesTheNearestMiss() throws Exception {
         writePrices(PRICES);
@@ -155,7 +155,7 @@ class BoxFiguresTest {
         assertThat(coordinate("x", "× 1.1") - coordinate("x", "× 0.95")).isGreaterThan(50);
     }
 
-    /** Only ZZZ has many pairs, and the other currencies tie, so their names decide. */
+    /// Only ZZZ has many pairs, and the other currencies tie, so their names decide.
     @Test
     void keepsTheCycleAndTheCurrenciesWithTheMostPairs() throws Exception {
         StringBuilder rows = new StringBuilder(PRICES);
@@ -185,7 +185,7 @@ class BoxFiguresTest {
         assertThat(caption()).contains("14 of 15 currencies").doesNotContain("most pairs");
     }
 
-    /** The bytes of a hash are displayed in reverse order. */
+    /// The bytes of a hash are displayed in reverse order.
     private static String parent(String left, String right) {
         byte[] both = HexFormat.of().parseHex(right + left);
         Bytes.reverse(both);
@@ -206,7 +206,7 @@ class BoxFiguresTest {
         return hash.substring(0, 6) + "…";
     }
 
-    /** The hashes that the report's table of differences pairs with the path in the tampered block. */
+    /// The hashes that the report's table of differences pairs with the path in the tampered block.
     private static List<String> siblings(JsonNode report) {
         List<String> siblings = new ArrayList<>();
         JsonNode rows = report.get("differences");
@@ -219,7 +219,7 @@ class BoxFiguresTest {
         return siblings;
     }
 
-    /** Block 151 has six transactions and a witness commitment, so level 1 has three hashes. */
+    /// Block 151 has six transactions and a witness commitment, so level 1 has three hashes.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void drawsAPathThatHashesToTheNewRoot(int transaction) throws Exception {
@@ -248,7 +248,7 @@ class BoxFiguresTest {
         assertThat(coordinate("y", path.get(3))).isLessThan(coordinate("y", path.get(0)));
     }
 
-    /** Each mark is compared with the digits beside it, as a reader would. */
+    /// Each mark is compared with the digits beside it, as a reader would.
     @ParameterizedTest
     @CsvSource({
         "run bitcoin --height 4567, ✓✓✓ ✗✓✓ ✓✗✗",
@@ -304,7 +304,7 @@ class BoxFiguresTest {
                 .allMatch(part -> part.substring(0, part.indexOf("</figure>")).contains(" fails at "));
     }
 
-    /** The nodes of this scenario accept what dsim rejects. */
+    /// The nodes of this scenario accept what dsim rejects.
     @Test
     void showsDsimsValidationWhateverThePeerSays() throws Exception {
         JsonNode steps =
@@ -327,7 +327,7 @@ class BoxFiguresTest {
         assertThat(page).contains("<title id=\"figure-1-title\">" + title + "</title>");
     }
 
-    /** {@code -Dgolden.renew=true} updates the pictures. */
+    /// `-Dgolden.renew=true` updates the pictures.
     @ParameterizedTest
     @CsvSource({
         "run arbitrage-bellman-ford --script prices.csv, cycle.svg",

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** In studies and in {@code export}, an option changes a scenario as it does in {@code run}. */
+/// In studies and in `export`, an option changes a scenario as it does in `run`.
 class ChangesInStudiesTest {
     @TempDir
     private Path directory;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A simulation stops when the reader of its events has gone, unless it has files to write. */
+/// A simulation stops when the reader of its events has gone, unless it has files to write.
 @Tag("proof")
 class ClosedPipeIT {
 

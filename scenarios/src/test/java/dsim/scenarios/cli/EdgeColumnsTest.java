@@ -19,14 +19,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** An edge table with further columns gives the fit of its two columns of nodes, or is refused with an option that does. */
+/// An edge table with further columns gives the fit of its two columns of nodes, or is refused with an option that
+/// does.
 class EdgeColumnsTest {
     private static final int NODES = 300;
 
     @TempDir
     private Path directory;
 
-    /** In the layout of a row, U and V are the ends, N is its number, T a time that repeats, W a weight, R a rating, and K a key. */
+    /// In the layout of a row, U and V are the ends, N is its number, T a time that repeats, W a weight, R a rating,
+    /// and K a key.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

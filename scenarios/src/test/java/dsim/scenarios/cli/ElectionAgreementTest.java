@@ -14,13 +14,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The metric {@code election.agreement} of Raft and of users' programs. */
+/// The metric `election.agreement` of Raft and of users' programs.
 class ElectionAgreementTest {
 
     @TempDir
     private Path directory;
 
-    /** Followers learn of a leader one latency after its election. A node that is cut off never learns of it. */
+    /// Followers learn of a leader one latency after its election. A node that is cut off never learns of it.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         1 | ''                                                   | 0

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** On a network without loss, the scenario's plan says what each election belongs to. */
+/// On a network without loss, the scenario's plan says what each election belongs to.
 class ElectionCausesTest {
 
     @TempDir
@@ -79,7 +79,7 @@ class ElectionCausesTest {
         }
     }
 
-    /** The election that p4's restart begins also replaces p7. */
+    /// The election that p4's restart begins also replaces p7.
     @Test
     void countsAnElectionUnderAllItsCauses() {
         answer("bully-leader-crash --seed 917 --crash p4@1ms+5s --loss 5%")
@@ -93,7 +93,7 @@ class ElectionCausesTest {
                 .assertSays(ExitCode.OK, "after the crash of " + crashed + ", " + leader + " leads.");
     }
 
-    /** Until then, three false alarms cost 38, 15 and 31 messages. */
+    /// Until then, three false alarms cost 38, 15 and 31 messages.
     @Test
     void addsUpTheFalseAlarmsAmongFewElections() {
         answer("bully-leader-crash --seed 917 --crash p4@1ms+5s --loss 5% --until 28s")
@@ -106,7 +106,7 @@ class ElectionCausesTest {
                 .assertSays(ExitCode.OK, "Repeated elections cost 65 messages", "p9 wins 3 times");
     }
 
-    /** TCP delivers some messages from the time of the partition only after the nodes have agreed again. */
+    /// TCP delivers some messages from the time of the partition only after the nodes have agreed again.
     @Test
     void knowsTheCauseOfEachElectionAfterAPartition() {
         for (int seed = 1; seed <= 70; seed++) {

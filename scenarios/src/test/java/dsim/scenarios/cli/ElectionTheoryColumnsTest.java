@@ -11,22 +11,18 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Each theory column of {@code measure elections} equals the measured column, and a count that was worked out on paper for
- * five nodes. Bully and the ring have lost their highest node.
- *
- * <ul>
- *   <li>Bully: p4 asks p5 and tells four nodes, which makes 5. If p3 starts, two questions and an answer come first, which
- *       makes 8. Likewise p2 causes 13, and p1 causes 20. The mean is 46 / 4.
- *   <li>Ring: five ELECTION, one of them to the dead node, and four COORDINATOR make 9 for each starter.
- *   <li>Chang–Roberts with one starter: 0 to 4 hops to the highest node, and then two laps of 5.
- *   <li>Chang–Roberts with all starters: rising ids travel 1 + 1 + 1 + 1 + 5 hops, and falling ids 1 + 2 + 3 + 4 + 5. The
- *       k-th highest id travels 5 / k hops on average, which makes 137 / 12. The announcement adds 5.
- * </ul>
- */
+/// Each theory column of `measure elections` equals the measured column, and a count that was worked out on paper for
+/// five nodes. Bully and the ring have lost their highest node.
+///
+/// - Bully: p4 asks p5 and tells four nodes, which makes 5. If p3 starts, two questions and an answer come first, which
+///   makes 8. Likewise p2 causes 13, and p1 causes 20. The mean is 46 / 4.
+/// - Ring: five ELECTION, one of them to the dead node, and four COORDINATOR make 9 for each starter.
+/// - Chang–Roberts with one starter: 0 to 4 hops to the highest node, and then two laps of 5.
+/// - Chang–Roberts with all starters: rising ids travel 1 + 1 + 1 + 1 + 5 hops, and falling ids 1 + 2 + 3 + 4 + 5. The
+///   k-th highest id travels 5 / k hops on average, which makes 137 / 12. The announcement adds 5.
 class ElectionTheoryColumnsTest {
 
-    /** The tolerance of the measured mean is four standard errors for 100 random rings, and else 0. */
+    /// The tolerance of the measured mean is four standard errors for 100 random rings, and else 0.
     private record Counts(String table, String algorithm, int best, double mean, int worst, double tolerance) {}
 
     private static final List<Counts> ON_PAPER = List.of(
@@ -68,10 +64,8 @@ class ElectionTheoryColumnsTest {
         }
     }
 
-    /**
-     * With five live nodes, Bully and the ring have six nodes. Bully sends 15 questions, 10 answers and 5 announcements. A
-     * starter on the ring causes 6 + 5 messages, of which 10 arrive and are acknowledged.
-     */
+    /// With five live nodes, Bully and the ring have six nodes. Bully sends 15 questions, 10 answers and 5
+    /// announcements. A starter on the ring causes 6 + 5 messages, of which 10 arrive and are acknowledged.
     @Test
     void giveTheWorstCasesByLiveNodes() {
         JsonNode rows = study("1..2").required("worstByLiveNodes");
@@ -80,10 +74,8 @@ class ElectionTheoryColumnsTest {
         assertEquals(List.of(30, 21, 14, 30, 105, 20), column(rows, "withAcks"));
     }
 
-    /**
-     * Bully has four starters after the crash, five false alarms, and all starters at once. The ring has four starters, and
-     * all at once. Chang–Roberts has rising and falling ids, a ring for each seed, and five starters.
-     */
+    /// Bully has four starters after the crash, five false alarms, and all starters at once. The ring has four
+    /// starters, and all at once. Chang–Roberts has rising and falling ids, a ring for each seed, and five starters.
     @Test
     void holdInEveryElectionOfEachSituation() {
         JsonNode rows = study("1..2").required("situations");

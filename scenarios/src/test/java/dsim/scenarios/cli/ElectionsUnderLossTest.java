@@ -66,7 +66,8 @@ class ElectionsUnderLossTest {
         report.get("underLoss").forEach(row -> assertEquals(2, row.get("agreed").asInt(), row.toString()));
     }
 
-    /** Among 3 nodes, Bully needs 2 announcements. Chang–Roberts needs the hops to the highest node, a lap of 3, and 2 announcements. */
+    /// Among 3 nodes, Bully needs 2 announcements. Chang–Roberts needs the hops to the highest node, a lap of 3, and 2
+    /// announcements.
     @Tag("proof")
     @ParameterizedTest
     @CsvSource({"highest, Bully, 2", "highest, Chang–Roberts, 5", "lowest, Chang–Roberts, 7"})
@@ -92,7 +93,8 @@ class ElectionsUnderLossTest {
         assertTrue(answer.contains("+probes") && !answer.contains("Chang"), answer);
     }
 
-    /** Bully without probes is the cheapest by far, and its interval includes 90 %, but too few of its runs have agreed. */
+    /// Bully without probes is the cheapest by far, and its interval includes 90 %, but too few of its runs have
+    /// agreed.
     @Test
     void comparesOnlyElectionsThatHaveAgreedNineTimesInTen() {
         JsonNode report = json("--loss 10% --seeds 1..40");

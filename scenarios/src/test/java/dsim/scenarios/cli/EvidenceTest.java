@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What commands report is true of their runs, also of those in which little has happened. */
+/// What commands report is true of their runs, also of those in which little has happened.
 class EvidenceTest {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -86,7 +86,7 @@ class EvidenceTest {
         assertTrue(run.at("/checks/4/vacuous").asBoolean());
     }
 
-    /** The announcement of the restarted leader takes one latency. */
+    /// The announcement of the restarted leader takes one latency.
     @Test
     void roundsAStatedTimeUp() throws IOException {
         write("s.yaml", """

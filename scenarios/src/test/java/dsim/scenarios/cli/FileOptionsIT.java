@@ -32,13 +32,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** No option of any command destroys the file at which it points. The options come from the commands' own definitions. */
+/// No option of any command destroys the file at which it points. The options come from the commands' own definitions.
 @Tag("proof")
 class FileOptionsIT {
 
     private static final String MINE = "a week of work\n";
 
-    /** Every other option that takes a path counts as an output. */
+    /// Every other option that takes a path counts as an output.
     private static final Set<String> INPUTS = Set.of(
             "--addresses",
             "--against",
@@ -51,7 +51,8 @@ class FileOptionsIT {
             "--dir",
             "--live");
 
-    /** The arguments with which a command gets as far as its output. A live command that is missing here needs only a short time. */
+    /// The arguments with which a command gets as far as its output. A live command that is missing here needs only a
+    /// short time.
     private static final Map<String, String> ARGUMENTS =
             Splitter.on('\n').omitEmptyStrings().withKeyValueSeparator(": ").split("""
             run: small.yaml
@@ -140,7 +141,7 @@ class FileOptionsIT {
         }
     }
 
-    /** Edits every file that the option has produced, also within a folder, and repeats the command. */
+    /// Edits every file that the option has produced, also within a folder, and repeats the command.
     @ParameterizedTest
     @MethodSource("outputs")
     void anEditedOutputSurvives(String command, String option) throws IOException {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Each answer names the fit of its α. The test fits the run's degrees itself, and looks for that number in the answer. */
+/// Each answer names the fit of its α. The test fits the run's degrees itself, and looks for that number in the answer.
 class FitNamesTest {
     private static final Pattern FIT = Pattern.compile("(discrete|usual) fit");
 

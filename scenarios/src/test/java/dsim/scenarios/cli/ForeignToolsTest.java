@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Output keeps to the rules of the tools that read it. */
+/// Output keeps to the rules of the tools that read it.
 class ForeignToolsTest {
 
     @TempDir

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Each group that needs a file has its own part of {@code distribution.time}. */
+/// Each group that needs a file has its own part of `distribution.time`.
 class GroupTimesTest {
 
     private static final String LAB = "torrent --size 1MiB --nodes client=4 --set stop.at=20s --nodes peer=";
 
-    /** The seconds that the server or the seed needs to send one copy at 10 Mbit/s. */
+    /// The seconds that the server or the seed needs to send one copy at 10 Mbit/s.
     private static final double COPY = 8.0 * (1 << 20) / 1e7;
 
     private static final double ROUND_TRIP = 0.04;

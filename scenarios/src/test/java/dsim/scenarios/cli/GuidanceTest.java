@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The hints and remarks that guide a user who experiments with faults and saved runs. */
+/// The hints and remarks that guide a user who experiments with faults and saved runs.
 class GuidanceTest {
 
     @TempDir

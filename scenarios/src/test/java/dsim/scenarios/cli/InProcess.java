@@ -2,7 +2,7 @@ package dsim.scenarios.cli;
 
 import dsim.scenarios.cli.console.Console;
 
-/** Lets the tests of other packages call a command, without adding a method to the released class {@link Main}. */
+/// Lets the tests of other packages call a command, without adding a method to the released class [Main].
 public final class InProcess {
 
     private InProcess() {}

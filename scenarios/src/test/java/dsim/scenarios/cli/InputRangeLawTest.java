@@ -19,13 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An input of a lab that lies beyond its range is refused or carried out, but never ends in an internal error. */
+/// An input of a lab that lies beyond its range is refused or carried out, but never ends in an internal error.
 class InputRangeLawTest {
 
     private static final List<String> NUMBERS =
             List.of("0", "-1", "2147483647", "9000000000", "9223372036854775807", "99999999999999999999");
 
-    /** The longest word does not fit into a datagram. */
+    /// The longest word does not fit into a datagram.
     private static final List<String> WORDS = List.of("?", "{", "x".repeat(70_000));
 
     @TempDir
@@ -38,7 +38,7 @@ class InputRangeLawTest {
         return Labs.ALL;
     }
 
-    /** The example with extreme values in place of its first number, and of its last number. */
+    /// The example with extreme values in place of its first number, and of its last number.
     private static List<String> extremes(Input input) {
         String example = input.example();
         if (!example.matches(".*[0-9].*")) {
@@ -86,7 +86,7 @@ class InputRangeLawTest {
         tryExtremes(ring, ring.inputs().subList(0, 1), false);
     }
 
-    /** 292 years fit into the nanoseconds of a long, but not together with the time since the epoch. */
+    /// 292 years fit into the nanoseconds of a long, but not together with the time since the epoch.
     @Tag("proof")
     @Test
     void holdsForTheOffsetOfALiveClock() {
@@ -98,7 +98,7 @@ class InputRangeLawTest {
         assertEquals(List.of(), internalErrors);
     }
 
-    /** The client fetches a block from a node on this machine, or reads the same block from a file. */
+    /// The client fetches a block from a node on this machine, or reads the same block from a file.
     @Tag("proof")
     @Test
     void holdsForBitcoinsOwnCommand() {

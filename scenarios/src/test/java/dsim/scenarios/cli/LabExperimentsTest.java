@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class LabExperimentsTest {
 
-    /** The effects of each lab's experiments, in their order. The answer of the unchanged lab shows none of these effects. */
+    /// The effects of each lab's experiments, in their order. The answer of the unchanged lab shows none of these
+    /// effects.
     private static final ImmutableListMultimap<String, Effect> EFFECTS = ImmutableListMultimap.<String, Effect>builder()
             .putAll(
                     "uppercase",
@@ -100,7 +101,7 @@ class LabExperimentsTest {
     @TempDir
     private Path directory;
 
-    /** A string that an experiment adds to the answer, or removes from it. */
+    /// A string that an experiment adds to the answer, or removes from it.
     private record Effect(String text, boolean isAdded) {
 
         boolean isIn(String answer) {
@@ -122,7 +123,7 @@ class LabExperimentsTest {
                 .toList();
     }
 
-    /** A new lab needs no row of effects, but its experiments must be valid commands. */
+    /// A new lab needs no row of effects, but its experiments must be valid commands.
     @Tag("proof")
     @ParameterizedTest
     @MethodSource("labs")

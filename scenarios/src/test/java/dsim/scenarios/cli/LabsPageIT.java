@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Does each lab of {@code docs/labs.md} as its reader would, with the servers in the background and on free ports. */
+/// Does each lab of `docs/labs.md` as its reader would, with the servers in the background and on free ports.
 @Tag("proof")
 class LabsPageIT {
 
@@ -40,17 +40,19 @@ class LabsPageIT {
     private static final Pattern OWN_PORT = Pattern.compile("(?<=--listen 127\\.0\\.0\\.1:|--port )\\d{4,5}");
     private static final Pattern SERVER_PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d{4,5}");
 
-    /** The ports of live runs, and times that they have measured to the millisecond or better. */
+    /// The ports of live runs, and times that they have measured to the millisecond or better.
     private static final Pattern VARYING =
             Pattern.compile("(?<=127\\.0\\.0\\.1:|127\\.0\\.0\\.1', )\\d+|[-+−]?\\d+\\.\\d{3,}(?= m?s\\b)");
 
     private final Map<String, Running> terminals = new LinkedHashMap<>();
     private final StringBuilder printed = new StringBuilder();
 
-    /** The servers by the ports that the page gives them. They really listen at ports that the operating system has chosen. */
+    /// The servers by the ports that the page gives them. They really listen at ports that the operating system has
+    /// chosen.
     private final Map<String, Running> servers = new HashMap<>();
 
-    /** The page's files by name. A file is written when a command needs it, because only then are the ports in it known. */
+    /// The page's files by name. A file is written when a command needs it, because only then are the ports in it
+    /// known.
     private final Map<String, String> files = new HashMap<>();
 
     private String lastCommand = "";
@@ -129,7 +131,7 @@ class LabsPageIT {
         return LocalCommand.checked(directory, DocsTest.words(arguments + " --brief"));
     }
 
-    /** A simulation is repeatable, so the page must show each of its numbers exactly. */
+    /// A simulation is repeatable, so the page must show each of its numbers exactly.
     private void expect(String line) throws IOException {
         if (LIVE.matcher(lastCommand).find()) {
             await(masked(line));
@@ -140,7 +142,8 @@ class LabsPageIT {
         }
     }
 
-    /** A measurement is repeated, because it is a snapshot: one seed may still list a peer that the other seed has just removed. */
+    /// A measurement is repeated, because it is a snapshot: one seed may still list a peer that the other seed has just
+    /// removed.
     private void await(String line) throws IOException {
         long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
         while (!masked(output()).contains(line)) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A member of a GCD's group knows at most 300 others. The runs end after the first members have joined. */
+/// A member of a GCD's group knows at most 300 others. The runs end after the first members have joined.
 class LargeGroupWarningTest {
 
     @TempDir

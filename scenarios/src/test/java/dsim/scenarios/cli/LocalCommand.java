@@ -10,17 +10,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Keeps the tests of the manual from running a command that could reach another machine. */
+/// Keeps the tests of the manual from running a command that could reach another machine.
 final class LocalCommand {
 
     private static final Pattern USES_NETWORK =
             Pattern.compile("(?!.* --(help|offline)\\b)((live|serve) |measure .*--live|.* --on\\b).*");
 
-    /** These clients know public hosts, or take a host without a port. So their first argument must be a loopback address. */
+    /// These clients know public hosts, or take a host without a port. So their first argument must be a loopback
+    /// address.
     private static final Pattern PUBLIC_CLIENT =
             Pattern.compile("live (arbitrage|bitcoin|cristian)(?! (wss?://)?127\\.0\\.0\\.1:[\\w/]+( |$)).*");
 
-    /** The host of a URL, a name with dots before a port, an IPv4 address, or an IPv6 address. */
+    /// The host of a URL, a name with dots before a port, an IPv4 address, or an IPv6 address.
     private static final Pattern HOST = Pattern.compile(
             "(?<=://)[\\w.-]+|[\\w-]+(\\.[\\w-]+)*\\.[A-Za-z]+(?=[:,]\\d)|\\d+(\\.\\d+){3}|\\[[\\p{XDigit}:]+](?=:\\d)");
 
@@ -28,7 +29,7 @@ final class LocalCommand {
 
     private LocalCommand() {}
 
-    /** Returns the words of a command, after checking them and the files that they name. */
+    /// Returns the words of a command, after checking them and the files that they name.
     static String[] checked(Path directory, String... words) {
         String command = String.join(" ", words);
         if (USES_NETWORK.matcher(command).matches()) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands in these tests are only checked, and never run. */
+/// The commands in these tests are only checked, and never run.
 class LocalCommandTest {
 
     @TempDir

@@ -15,12 +15,13 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A slow and simple fit of the weight k + a to the event logs of the peers p1, p2 and so on. It shares no code with dsim's fit. */
+/// A slow and simple fit of the weight k + a to the event logs of the peers p1, p2 and so on. It shares no code with
+/// dsim's fit.
 final class LoggedChoices {
 
     private static final Pattern PEER = Pattern.compile("p(\\d+)");
 
-    /** The degrees of all linked peers when a newcomer started, and the degrees of those that it chose. */
+    /// The degrees of all linked peers when a newcomer started, and the degrees of those that it chose.
     private record Join(List<Integer> offered, List<Integer> chosen) {}
 
     private final List<Join> joins = new ArrayList<>();
@@ -59,7 +60,7 @@ final class LoggedChoices {
                 .toList();
     }
 
-    /** Tries each exponent from 2.505 to 8. By Dorogovtsev, Mendes and Samukhin, α = 3 + a/m. */
+    /// Tries each exponent from 2.505 to 8. By Dorogovtsev, Mendes and Samukhin, α = 3 + a/m.
     double mostLikelyExponent(int links) {
         return IntStream.rangeClosed(501, 1600)
                 .mapToObj(step -> step / 200.0)
@@ -67,7 +68,7 @@ final class LoggedChoices {
                 .orElseThrow();
     }
 
-    /** The choices of one newcomer are ties, as in Efron (1977). */
+    /// The choices of one newcomer are ties, as in Efron (1977).
     private double logLikelihood(double a) {
         double sum = 0;
         for (Join join : joins) {

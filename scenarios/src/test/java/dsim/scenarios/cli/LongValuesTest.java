@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The playground passes a pasted table as the value of an option. */
+/// The playground passes a pasted table as the value of an option.
 class LongValuesTest {
 
     @TempDir

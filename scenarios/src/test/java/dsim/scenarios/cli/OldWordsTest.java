@@ -25,7 +25,7 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The words of stored scenarios keep their meaning, but are no options. */
+/// The words of stored scenarios keep their meaning, but are no options.
 class OldWordsTest {
 
     private static final ImmutableList<String> STORED_KEYS = ImmutableList.copyOf(

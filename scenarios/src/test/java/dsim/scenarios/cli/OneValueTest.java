@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** A quantity in a short answer has the same value in the details, the JSON, the CSV file and the page. */
+/// A quantity in a short answer has the same value in the details, the JSON, the CSV file and the page.
 @Tag("proof")
 class OneValueTest {
 
@@ -30,7 +30,7 @@ class OneValueTest {
     @TempDir
     private Path directory;
 
-    /** Use {@code -Dseed} and {@code -Dcases} for other and more options. */
+    /// Use `-Dseed` and `-Dcases` for other and more options.
     private static Stream<Random> draws(int usualCases) {
         return new Random(Long.getLong("seed", 1))
                 .longs(Integer.getInteger("cases", usualCases))

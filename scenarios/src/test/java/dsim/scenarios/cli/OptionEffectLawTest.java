@@ -27,17 +27,17 @@ import picocli.CommandLine.Model.OptionSpec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** No option that changes a scenario is accepted and then ignored. */
+/// No option that changes a scenario is accepted and then ignored.
 class OptionEffectLawTest {
 
-    /** The values to try where a lab's example is the value that its scenario has anyway. */
+    /// The values to try where a lab's example is the value that its scenario has anyway.
     private static final Map<String, String> OTHER_VALUES = Map.of(
             "bitcoin --tx", "2", "bitcoin --output", "1", "bitcoin --su-id", "4100200", "bully --answer-within", "3s");
 
     @TempDir
     private Path directory;
 
-    /** A value that changes the ring lab. A new option needs a case here. */
+    /// A value that changes the ring lab. A new option needs a case here.
     private static String example(ShortOption option) {
         return switch (option) {
             case NODES -> "6";
@@ -71,10 +71,10 @@ class OptionEffectLawTest {
                 "declare a new option as a constant of ShortOption");
     }
 
-    /** An option with a value, for a lab. */
+    /// An option with a value, for a lab.
     record Use(Lab lab, String option, String value) {
 
-        /** The lab with the arguments that keep its runs short, or that the option needs. */
+        /// The lab with the arguments that keep its runs short, or that the option needs.
         String base() {
             return lab.name()
                     + switch (lab.name()) {
@@ -95,7 +95,7 @@ class OptionEffectLawTest {
         }
     }
 
-    /** Each input of each lab with its example, and each short option. */
+    /// Each input of each lab with its example, and each short option.
     static List<Use> all() {
         Stream<Use> inputs = Labs.ALL.stream()
                 .flatMap(lab -> lab.inputs().stream()
@@ -112,7 +112,7 @@ class OptionEffectLawTest {
                 .map(option -> new Use(Labs.named("ring").orElseThrow(), option.flag(), example(option)));
     }
 
-    /** An option that sets a request, and an option that sets the clocks. */
+    /// An option that sets a request, and an option that sets the clocks.
     static List<Use> sample() {
         return all().stream()
                 .filter(use -> List.of("ring --starter", "berkeley --clock")
@@ -138,12 +138,12 @@ class OptionEffectLawTest {
         assertNotEquals(outcome(unchanged), outcome(fromSaved));
     }
 
-    /** Some inputs, such as the least delay that a clock assumes, change no event, but only a measured value. */
+    /// Some inputs, such as the least delay that a clock assumes, change no event, but only a measured value.
     private static List<JsonNode> outcome(JsonNode run) {
         return List.of(run.required("digest"), run.required("metrics"));
     }
 
-    /** The recording contains the scenario that the nodes were given, and the report lists the parts left out. */
+    /// The recording contains the scenario that the nodes were given, and the report lists the parts left out.
     @ParameterizedTest
     @MethodSource("sample")
     void takesEffectInALiveRun(Use use) throws IOException {

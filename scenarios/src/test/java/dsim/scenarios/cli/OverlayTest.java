@@ -77,7 +77,7 @@ class OverlayTest {
         dsim("measure powerlaw typed.xml").assertSays(ExitCode.USAGE, "DOCTYPE");
     }
 
-    /** Each newcomer but the first two adds two links. */
+    /// Each newcomer but the first two adds two links.
     @Test
     void growsByTheProtocolOnRequest() {
         JsonNode overlay = json("measure alpha --rules uniform --sizes 1500 --seeds 1..1 --bootstrap 0 --list-limit 20")

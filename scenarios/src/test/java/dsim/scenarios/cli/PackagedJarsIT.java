@@ -32,14 +32,14 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
-/** The two jars that users get. The profile {@code dist} adds classes to them, and runs these tests again. */
+/// The two jars that users get. The profile `dist` adds classes to them, and runs these tests again.
 @Tag("packaged")
 @Tag("dist")
 class PackagedJarsIT {
 
     private static final Path LIBRARY = Path.of("target/dsim-library.jar").toAbsolutePath();
 
-    /** The packages that come with the JDK, with JUnit, and with Guava, on which the library depends. */
+    /// The packages that come with the JDK, with JUnit, and with Guava, on which the library depends.
     private static final String PROVIDED = "(java|javax|com/sun|org/(w3c|xml|junit|opentest4j)|com/google/common)/.*";
 
     @TempDir
@@ -131,7 +131,7 @@ class PackagedJarsIT {
         assertEquals("shared objects file", sourceOf(Object.class, "java/lang/Object id: 0\njava/lang/String id: 0\n"));
     }
 
-    /** Runs a copy of the launcher with a list of classes, and returns where Java has loaded a class from. */
+    /// Runs a copy of the launcher with a list of classes, and returns where Java has loaded a class from.
     private String sourceOf(Class<?> type, String classList) throws IOException, InterruptedException {
         Files.copy(Path.of("target/dsim"), directory.resolve("dsim"));
         Files.copy(Path.of("target/dsim.jar"), directory.resolve("dsim.jar"));

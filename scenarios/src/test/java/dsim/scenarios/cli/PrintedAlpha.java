@@ -7,15 +7,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** An α with its interval, as a reader understands {@code 3.00 ± 0.04} or {@code 2.61 (2.50 to 8.28)}. */
+/// An α with its interval, as a reader understands `3.00 ± 0.04` or `2.61 (2.50 to 8.28)`.
 record PrintedAlpha(double value, double low, double high, boolean hasMargin) {
     private static final Pattern ESTIMATE =
             Pattern.compile("(\\d+\\.\\d\\d) (?:± (\\d+\\.\\d\\d)|\\((\\d+\\.\\d\\d) to (\\d+\\.\\d\\d)\\))");
 
-    /** The largest error of a number with two decimals. */
+    /// The largest error of a number with two decimals.
     private static final double ROUNDING = 0.0051;
 
-    /** Each α in a text that has an interval. */
+    /// Each α in a text that has an interval.
     static List<PrintedAlpha> in(String text) {
         return ESTIMATE.matcher(text.replaceAll("[\\s\\h]+", " "))
                 .results()
@@ -33,7 +33,7 @@ record PrintedAlpha(double value, double low, double high, boolean hasMargin) {
         return new PrintedAlpha(value, value - margin, value + margin, true);
     }
 
-    /** Asserts that this is a field of a JSON row, with the ends of its interval. */
+    /// Asserts that this is a field of a JSON row, with the ends of its interval.
     void assertIs(JsonNode row, String field) {
         double computed = row.required(field).asDouble();
         double computedLow = row.required(field + "Low").asDouble();

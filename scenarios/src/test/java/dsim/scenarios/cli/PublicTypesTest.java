@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The code that the manual tells users to read needs only the public types of api.md. */
+/// The code that the manual tells users to read needs only the public types of api.md.
 class PublicTypesTest {
 
     private static final String UPPERCASE = "dsim.algorithms.uppercase";

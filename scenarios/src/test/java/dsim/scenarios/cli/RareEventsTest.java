@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sweeps of a request and its answer at 1 % loss: a run drops 1 - 0.99² = 0.0199 messages in the mean. */
+/// Sweeps of a request and its answer at 1 % loss: a run drops 1 - 0.99² = 0.0199 messages in the mean.
 class RareEventsTest {
 
     private Shell shell;
@@ -61,7 +61,7 @@ class RareEventsTest {
         }
     }
 
-    /** At 3 % loss, 3,000 elections of three nodes took 0.0183 s in the mean, and at most 0.02 s without a timeout. */
+    /// At 3 % loss, 3,000 elections of three nodes took 0.0183 s in the mean, and at most 0.02 s without a timeout.
     @Test
     void widenTheIntervalOfATimeBeforeTheyAreSeen() {
         String[] sweep = {"sweep", "election.yaml", "--seeds", "1..30", "--json"};

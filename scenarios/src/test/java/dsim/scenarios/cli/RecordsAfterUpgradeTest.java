@@ -25,13 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A student who has made a record with an earlier release can repeat the command, and is not blamed for our corrections. */
+/// A student who has made a record with an earlier release can repeat the command, and is not blamed for our
+/// corrections.
 @Tag("proof")
 class RecordsAfterUpgradeTest {
 
     private static final Path RELEASES = Path.of("src/test/resources/releases");
 
-    /** The records whose verdict was wrong, each with the exit code of the corrected verdict. */
+    /// The records whose verdict was wrong, each with the exit code of the corrected verdict.
     private static final ImmutableMap<Path, Integer> CORRECTED = ImmutableMap.of(
             Path.of("0.19.0/files/machine-leads"), ExitCode.OK,
             Path.of("0.19.0/files/cancelled-timer"), ExitCode.FAILED);
@@ -76,7 +77,7 @@ class RecordsAfterUpgradeTest {
         }
     }
 
-    /** A lab's inputs set more values than a record of 0.16.0 lists. */
+    /// A lab's inputs set more values than a record of 0.16.0 lists.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             berkeley-times | berkeley --clock 13:15:15,13:15:05,13:16:07                       | --every 9s
@@ -94,7 +95,7 @@ class RecordsAfterUpgradeTest {
         Shell.in(directory).run((line + " " + change).split(" ")).assertSays(ExitCode.USAGE, "already contains");
     }
 
-    /** The record ends 2 s after the crash. The same command now runs for longer. */
+    /// The record ends 2 s after the crash. The same command now runs for longer.
     @Test
     void aCommandWithACrashRecognizesItsShorterRecord() throws IOException, BrokenRecordException {
         StoredRecord stored = copy(Path.of("0.11.0/short-options/late-crash"));
@@ -111,7 +112,7 @@ class RecordsAfterUpgradeTest {
         assertEquals(stored.text(), Files.readString(directory.resolve("saved/run.json")));
     }
 
-    /** Two nodes lead at the end of this record of 0.16.0, which passed. */
+    /// Two nodes lead at the end of this record of 0.16.0, which passed.
     @Test
     void aReplayNamesTheCorrectionOfAFinalWindow() throws IOException, BrokenRecordException {
         copy(Path.of("../corrected-records/early-end"));
@@ -121,7 +122,7 @@ class RecordsAfterUpgradeTest {
         assertTrue(said.out().contains("revision 39"), said.out());
     }
 
-    /** In this record of 0.16.0, the simulator has dropped the server's pieces of 1 MiB. */
+    /// In this record of 0.16.0, the simulator has dropped the server's pieces of 1 MiB.
     @Test
     void aRecordWithDroppedPiecesNamesItsCorrection() throws IOException, BrokenRecordException {
         StoredRecord stored = copy(Path.of("../corrected-records/large-piece"));
@@ -144,7 +145,7 @@ class RecordsAfterUpgradeTest {
         return Shell.in(directory).run(words.toArray(String[]::new));
     }
 
-    /** The option that makes a change of the record. A record shows {@code --until} as a change of {@code stop.at}. */
+    /// The option that makes a change of the record. A record shows `--until` as a change of `stop.at`.
     private static String option(StoredRecord stored, String path, String value) {
         if (path.equals("stop.at") && stored.fields().get("untilNanos") instanceof Number) {
             return "--until=" + value;
@@ -160,7 +161,7 @@ class RecordsAfterUpgradeTest {
                 .orElse(name);
     }
 
-    /** Copies a record into the folder "saved", and the inputs of its command beside that folder. */
+    /// Copies a record into the folder "saved", and the inputs of its command beside that folder.
     private StoredRecord copy(Path record) throws IOException, BrokenRecordException {
         Files.copy(RELEASES.resolve("f74f4d45/files/three.yaml"), directory.resolve("three.yaml"));
         Files.copy(RELEASES.resolve("0.12.0/recordings/live-arbitrage-kraken.rec"), directory.resolve("arbitrage.rec"));
@@ -179,7 +180,7 @@ class RecordsAfterUpgradeTest {
         return stored;
     }
 
-    /** This record of 0.17.0 ends while its client is still waiting. */
+    /// This record of 0.17.0 ends while its client is still waiting.
     @Test
     void aCommandWithALongTimeoutRecognizesItsShorterRecord() throws IOException, BrokenRecordException {
         copy(Path.of("../corrected-records/waiting-client"));

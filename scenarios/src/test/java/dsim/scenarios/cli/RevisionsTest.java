@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an algorithm stored, replayed by later editions of it. */
+/// What an algorithm stored, replayed by later editions of it.
 class RevisionsTest {
 
     private static final String SHORTER = "the alarm rings in time";

@@ -22,12 +22,12 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The same seeds go through every command. The single runs are the oracle for the counts of the others. */
+/// The same seeds go through every command. The single runs are the oracle for the counts of the others.
 class SameVerdictIT {
 
     private static final int SEEDS = 6;
 
-    /** An annotation cannot name a temporary directory. */
+    /// An annotation cannot name a temporary directory.
     private static final String SCENARIO = "target/same-verdict.yaml";
 
     @TempDir
@@ -44,7 +44,8 @@ class SameVerdictIT {
         return new JsonMapper().readTree(said.out());
     }
 
-    /** The nodes decide after 2 s and send nothing. So a loss always misses, and a crashed node restarts too late to decide. */
+    /// The nodes decide after 2 s and send nothing. So a loss always misses, and a crashed node restarts too late to
+    /// decide.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         # nodes | decision | random faults | planned fault | hunt and grade | sweep and @SimTest

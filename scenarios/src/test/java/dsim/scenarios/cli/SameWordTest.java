@@ -21,11 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/**
- * A word of one command works in the others. The oracle is the long spelling.
- *
- * <p>The help shows no aliases, so the lists in {@code public-interface} lack them. These tests keep them for later releases.
- */
+/// A word of one command works in the others. The oracle is the long spelling.
+///
+/// The help shows no aliases, so the lists in `public-interface` lack them. These tests keep them for later releases.
 @Tag("proof")
 class SameWordTest {
 

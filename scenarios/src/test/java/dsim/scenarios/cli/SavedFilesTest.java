@@ -198,7 +198,7 @@ class SavedFilesTest {
         dsim("completion").assertSays(0, "\"columns\" \"json\" \"off\"");
     }
 
-    /** Fuzzing: {@code -Dfuzz.texts=N} tries more. */
+    /// Fuzzing: `-Dfuzz.texts=N` tries more.
     @Tag("proof")
     @Test
     void readsOrRefusesAnyScenario() {

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Laws of saved runs, over all small shipped scenarios. The oracles are the whole command, and the page of the whole run. */
+/// Laws of saved runs, over all small shipped scenarios. The oracles are the whole command, and the page of the whole
+/// run.
 @Tag("proof")
 class SavedRunLawsTest {
 
@@ -72,7 +73,7 @@ class SavedRunLawsTest {
         assertStateOfPage(scenario);
     }
 
-    /** The replay stops when the middle message is sent, so that something is under way. */
+    /// The replay stops when the middle message is sent, so that something is under way.
     private void assertStateOfPage(String name) {
         Scenario scenario = Resolver.forReading(Shell.in(directory).console())
                 .scenario(name)

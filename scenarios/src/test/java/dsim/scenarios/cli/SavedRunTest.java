@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** A saved run can be stopped, followed and changed. The oracles are whole commands and their event logs. */
+/// A saved run can be stopped, followed and changed. The oracles are whole commands and their event logs.
 class SavedRunTest {
 
     private static final String RUN = "run bully-leader-crash --seed 3 --latency 10ms";
@@ -260,7 +260,7 @@ class SavedRunTest {
         dsim("replay saved --node p9").assertSays(ExitCode.USAGE, "p9");
     }
 
-    /** Reports print 62.5 ms as 0.062 s, and 187.5 ms as 0.188 s. */
+    /// Reports print 62.5 ms as 0.062 s, and 187.5 ms as 0.188 s.
     @ParameterizedTest
     @CsvSource({
         "5000.05ms, 5s, down",
@@ -337,7 +337,7 @@ class SavedRunTest {
                 .containsAll(shipped.lines().filter(line -> line.contains("#")).toList()));
     }
 
-    /** Half a second after the crash, the nodes still follow the dead leader, so the cut run fails. */
+    /// Half a second after the crash, the nodes still follow the dead leader, so the cut run fails.
     @Test
     void aSweepThatMovesAFaultOfACutRunOffersItsOwnRuns() throws IOException {
         Files.writeString(
@@ -354,7 +354,7 @@ class SavedRunTest {
                         ExitCode.FAILED, sweep.requiredAt("/results/0/digest").asString());
     }
 
-    /** The starter p5 has asked the higher nodes, and waits for their answers. */
+    /// The starter p5 has asked the higher nodes, and waits for their answers.
     @Test
     void aMomentSaysOnceThatANodeIsElecting() {
         json("run bully-coordinator-collapses --latency 100ms --out saved");

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** What the receiver of a record gets. The oracle is the command {@code run} of the sender. */
+/// What the receiver of a record gets. The oracle is the command `run` of the sender.
 class SharedRecordTest {
 
     private static final String FAILING = "run ring-process-five-starts --set network.loss=60% --seed 3";

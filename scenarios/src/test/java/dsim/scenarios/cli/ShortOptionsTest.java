@@ -29,7 +29,7 @@ class ShortOptionsTest {
     @TempDir
     private Path directory;
 
-    /** Spaces inside a value follow a comma or a colon. */
+    /// Spaces inside a value follow a comma or a colon.
     private Said dsim(String line) {
         return Shell.in(directory).run(line.split("(?<![,:]) "));
     }
@@ -203,7 +203,7 @@ class ShortOptionsTest {
                 json("run " + BULLY + " " + plain).path("warnings").toString().contains(subject));
     }
 
-    /** Each of these entries has an {@code else}, which is meant for a node that a smaller count removes. */
+    /// Each of these entries has an `else`, which is meant for a node that a smaller count removes.
     @ParameterizedTest
     @CsvSource({"chord-lab, workload[0].node", "chord-join-and-query, workload[2].node", "gossip-lab, faults[0].crash"})
     void noOtherNodeStandsInForANumber(String scenario, String path) {

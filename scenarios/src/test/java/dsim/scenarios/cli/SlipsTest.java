@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The first slips of a new user lose nothing, and are answered with a command that works. */
+/// The first slips of a new user lose nothing, and are answered with a command that works.
 class SlipsTest {
 
     private static final String SCENARIO = "stop: {at: 2s}\nnodes: {p: {run: bully, count: 3}}\n";
@@ -118,7 +118,7 @@ class SlipsTest {
         run("run bully-leader-crash " + given).assertSays(ExitCode.USAGE, "sweep bully-leader-crash " + advised);
     }
 
-    /** Cut at 0, the mean is μ Φ(μ/σ) + σ φ(μ/σ) = 5.07 ms. */
+    /// Cut at 0, the mean is μ Φ(μ/σ) + σ φ(μ/σ) = 5.07 ms.
     @Test
     void warnsOfALatencyWithAnotherMean() throws IOException {
         Files.writeString(

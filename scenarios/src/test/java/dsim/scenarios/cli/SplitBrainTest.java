@@ -13,10 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Two leaders on different sides of a partition are no handover. The nodes allow 30 s or more for a handover, so no
- * overlap of these runs fails by its length.
- */
+/// Two leaders on different sides of a partition are no handover. The nodes allow 30 s or more for a handover, so no
+/// overlap of these runs fails by its length.
 class SplitBrainTest {
 
     private static final String SPLIT = "{at: 5s, for: 10s, partition: [[n1, n2], all]}";
@@ -60,7 +58,7 @@ class SplitBrainTest {
         assertThat(run.get("verdict").asString()).isEqualTo("pass");
     }
 
-    /** One of three leaders crashes, and the other two are still apart at the end. */
+    /// One of three leaders crashes, and the other two are still apart at the end.
     @ParameterizedTest
     @CsvSource({"n1", "n2", "n5"})
     void lastsWhileAnyTwoLeadersAreApart(String crashed) throws IOException {

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Files that the releases wrote, and what becomes of files in the hands of users. */
+/// Files that the releases wrote, and what becomes of files in the hands of users.
 class StoredFilesTest {
 
     private static final String FIRST = "d5c1349";
@@ -66,7 +66,7 @@ class StoredFilesTest {
     private static final String TWENTY_FOURTH = "0.23.0";
     private static final String TASK = SECOND + "/three.yaml";
 
-    /** The files of each release that replay as identical, and need no program. */
+    /// The files of each release that replay as identical, and need no program.
     private static final ImmutableListMultimap<String, String> REPLAYABLE =
             ImmutableListMultimap.<String, String>builder()
                     .putAll(SECOND, "three", "three/events.jsonl", "dropped-bytes", "pair.rec", "gcd-seven-join.rec")
@@ -182,13 +182,14 @@ class StoredFilesTest {
     @TempDir
     private Path directory;
 
-    /** Runs a command, after it has provided the files that the arguments name. */
+    /// Runs a command, after it has provided the files that the arguments name.
     private Shell.Said run(String... arguments) {
         Stream.of(arguments).forEach(this::provide);
         return Shell.in(directory).run(arguments);
     }
 
-    /** Resolves a path. At the first use of a release's folder, it copies that release. The folder {@code now} gets a new run. */
+    /// Resolves a path. At the first use of a release's folder, it copies that release. The folder `now` gets a new
+    /// run.
     private synchronized Path provide(String path) {
         String folder = Splitter.on('/').splitToList(path).getFirst();
         Path source = Path.of("src/test/resources/releases", folder, "files");
@@ -238,7 +239,7 @@ class StoredFilesTest {
         run("replay", file.toString()).assertSays(ExitCode.OK, "identical: ");
     }
 
-    /** The clocks show 15:00, 14:50 and 15:25, so their average is 15:05. */
+    /// The clocks show 15:00, 14:50 and 15:25, so their average is 15:05.
     @Test
     void keepTheClocksOfABerkeleyExercise() {
         JsonNode report = identicalReplay(EIGHTEENTH, "berkeley-times");
@@ -251,10 +252,8 @@ class StoredFilesTest {
                 report.at("/answer/0").asString());
     }
 
-    /**
-     * The server answers 10:54:28.342, the round trip takes 20 ms, and a message needs at least 8 ms. The user has given
-     * the phone's clock but not the laptop's, so the answer is only about the phone.
-     */
+    /// The server answers 10:54:28.342, the round trip takes 20 ms, and a message needs at least 8 ms. The user has
+    /// given the phone's clock but not the laptop's, so the answer is only about the phone.
     @Test
     void keepTheClocksOfACristianExercise() {
         String answer =
@@ -265,7 +264,7 @@ class StoredFilesTest {
         assertFalse(answer.contains("laptop"), answer);
     }
 
-    /** The ring has the identifiers 2, 7 and 12. Each key belongs to the next identifier, so 15 wraps around to 2. */
+    /// The ring has the identifiers 2, 7 and 12. Each key belongs to the next identifier, so 15 wraps around to 2.
     @Test
     void keepAListOfKeysAndTheirValue() {
         JsonNode report = identicalReplay(EIGHTEENTH, "chord-keys");
@@ -280,10 +279,8 @@ class StoredFilesTest {
                         .toList());
     }
 
-    /**
-     * The limit is 8 h for each GiB, rounded up to whole hours, so 257 MiB is the first size that raises it above 2 h. The
-     * server sends the file at 10 Mbit/s.
-     */
+    /// The limit is 8 h for each GiB, rounded up to whole hours, so 257 MiB is the first size that raises it above 2 h.
+    /// The server sends the file at 10 Mbit/s.
     @Test
     void keepATimeLimitThatFollowsTheSize() {
         JsonNode report = identicalReplay(EIGHTEENTH, "large-file");
@@ -295,10 +292,8 @@ class StoredFilesTest {
                 1);
     }
 
-    /**
-     * Cristian's client begins 40 s ahead, and both of its messages take equally long, so no error remains. Berkeley's
-     * three clocks begin 0 s, 40 s and -10 s ahead, so they all end 10 s ahead.
-     */
+    /// Cristian's client begins 40 s ahead, and both of its messages take equally long, so no error remains. Berkeley's
+    /// three clocks begin 0 s, 40 s and -10 s ahead, so they all end 10 s ahead.
     @ParameterizedTest
     @CsvSource({
         "0.17.0, printed-time, 1, 0",
@@ -317,7 +312,7 @@ class StoredFilesTest {
         }
     }
 
-    /** Each of the three nodes prints its successor and four fingers. */
+    /// Each of the three nodes prints its successor and four fingers.
     @Test
     void includeProgramsThatPrintTheirSuccessors() {
         PythonLab.assumePython();
@@ -329,7 +324,7 @@ class StoredFilesTest {
         assertEquals(3 * (1 + 4), check.at("/judged/count").asInt());
     }
 
-    /** The saved clocks show 0:50, 1:10 and 1:00. If the second clock shows 1:20 instead, their average is 1:03:20. */
+    /// The saved clocks show 0:50, 1:10 and 1:00. If the second clock shows 1:20 instead, their average is 1:03:20.
     @Test
     void keepTheOtherClocksIfOneClockChanges() {
         Shell.Said said = run("run", NINETEENTH + "/berkeley-times", "--clock", "kmc=1:20", "--json");
@@ -340,7 +335,7 @@ class StoredFilesTest {
         assertEquals(200, round.at("/2/correction").asDouble(), 1e-3);
     }
 
-    /** Of ten processes, p1 crashes and p5 starts. So p5 to p2 each ask all smaller numbers, and p2 tells all others. */
+    /// Of ten processes, p1 crashes and p5 starts. So p5 to p2 each ask all smaller numbers, and p2 tells all others.
     @Test
     void keepTheCrashOfTheSmallestCoordinator() {
         JsonNode messages = identicalReplay(NINETEENTH, "bully-smallest").at("/metrics/messages.by-type");
@@ -349,7 +344,7 @@ class StoredFilesTest {
         assertEquals(9, messages.required("Coordinator").asInt());
     }
 
-    /** The client waits 10 s for a silent member, so dsim has lengthened the run. */
+    /// The client waits 10 s for a silent member, so dsim has lengthened the run.
     @Test
     void keepTheTimeForAWaitingClient() {
         assertEquals(
@@ -359,7 +354,7 @@ class StoredFilesTest {
                         .asString());
     }
 
-    /** The server sends 2 MiB to each of 20 clients, at 10 Mbit/s in all. */
+    /// The server sends 2 MiB to each of 20 clients, at 10 Mbit/s in all.
     @Test
     void keepTheDistributionTimeOfAGroup() {
         JsonNode metrics = identicalReplay(NINETEENTH, "group-times").path("metrics");
@@ -370,10 +365,9 @@ class StoredFilesTest {
                 0.5);
     }
 
-    /**
-     * The starter and each higher running process ask all higher processes, and each winner tells all others. So p5 of
-     * eight causes 3 + 2 + 1 questions, and p1 of ten causes 9 + ... + 1, without the five questions of the crashed p5.
-     */
+    /// The starter and each higher running process ask all higher processes, and each winner tells all others. So p5 of
+    /// eight causes 3 + 2 + 1 questions, and p1 of ten causes 9 + ... + 1, without the five questions of the crashed
+    /// p5.
     @ParameterizedTest
     @CsvSource({"coordinator-returns, 6, 14", "starter-crashes, 40, 9", "set-after-ids, 1, 3"})
     void keepTheUsersChangesOfTheTextbooksBully(String name, int questions, int announcements) {
@@ -383,7 +377,7 @@ class StoredFilesTest {
         assertEquals(announcements, messages.required("Coordinator").asInt());
     }
 
-    /** The page and the folder were written by the same run. */
+    /// The page and the folder were written by the same run.
     @Test
     void includeAPageThatIsASavedRun() throws IOException {
         String digest = JsonMapper.shared()
@@ -398,7 +392,7 @@ class StoredFilesTest {
                 .assertSays(ExitCode.OK, "1 of 1 records accepted");
     }
 
-    /** The leader announces itself to the two other programs, in texts that end with a zero byte. */
+    /// The leader announces itself to the two other programs, in texts that end with a zero byte.
     @Test
     void keepTheLinksOfZeroEndedTexts() {
         PythonLab.assumePython();
@@ -408,7 +402,7 @@ class StoredFilesTest {
         assertEquals(2, report.at("/metrics/overlay.edges/value").asInt());
     }
 
-    /** Its rule makes the sender of a padded word the leader. The same record of 0.20.0 lacks that observation. */
+    /// Its rule makes the sender of a padded word the leader. The same record of 0.20.0 lacks that observation.
     @Test
     void keepTheRuleOfAPaddedWord() {
         PythonLab.assumePython();
@@ -427,7 +421,7 @@ class StoredFilesTest {
         assertEquals("fail", report.path("verdict").asString());
     }
 
-    /** Replays a record, asserts that the replay is identical and passes, and returns its JSON report. */
+    /// Replays a record, asserts that the replay is identical and passes, and returns its JSON report.
     private JsonNode identicalReplay(String release, String... arguments) {
         Shell.Said said = Shell.in(provide(release))
                 .run(Stream.concat(Stream.of("replay", "--json"), Stream.of(arguments))
@@ -446,7 +440,7 @@ class StoredFilesTest {
         Shell.in(provide(release)).run("replay", name, "--run-programs").assertSays(ExitCode.OK, "identical: ");
     }
 
-    /** The calls of {@link PublicInterfaceTest} run no program, so they cannot keep these released fields. */
+    /// The calls of [PublicInterfaceTest] run no program, so they cannot keep these released fields.
     @Test
     void keepTheReportsOfCrashedPeersInJson() {
         PythonLab.assumePython();
@@ -462,7 +456,7 @@ class StoredFilesTest {
         assertEquals(10e9, report.path("delay").asDouble(), 0.1e9);
     }
 
-    /** The scenario lasts 4 s, and the later of the two added faults ends at 6 s. */
+    /// The scenario lasts 4 s, and the later of the two added faults ends at 6 s.
     @Test
     void includeTheEditsOfARecord() {
         run("run", FOURTEENTH + "/changed-record", "--crash", "p1@5s+1s")

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Since 0.8.0, each release has stored a recording of every {@code live} and {@code serve} command. */
+/// Since 0.8.0, each release has stored a recording of every `live` and `serve` command.
 class StoredRecordingsTest {
 
     private static final Path RELEASES = Path.of("src/test/resources/releases").toAbsolutePath();
@@ -117,10 +117,8 @@ class StoredRecordingsTest {
                         .length());
     }
 
-    /**
-     * The user has given the clocks 15:00, 14:50 and 15:25, whose average is 15:05. The delays of the real sockets add a
-     * fraction of a second.
-     */
+    /// The user has given the clocks 15:00, 14:50 and 15:25, whose average is 15:05. The delays of the real sockets add
+    /// a fraction of a second.
     @Test
     void keepTheClocksThatTheUserHasGiven() {
         JsonNode round = report("0.17.0/recordings/live-run-clock.rec").path("round");
@@ -131,7 +129,7 @@ class StoredRecordingsTest {
         assertEquals(-20 * 60, correction(round, "mit"), 1);
     }
 
-    /** The server was 40 s ahead. The first round has corrected the client, so the later rounds find no offset. */
+    /// The server was 40 s ahead. The first round has corrected the client, so the later rounds find no offset.
     @Test
     void keepTheOffsetOfTheFirstRound() {
         JsonNode report = report("0.19.0/recordings/live-cristian-every.rec");
@@ -139,7 +137,7 @@ class StoredRecordingsTest {
         assertEquals(40, report.findValue("offset").asDouble(), 0.1);
     }
 
-    /** Both runs were ended before the request that starts their election. */
+    /// Both runs were ended before the request that starts their election.
     @ParameterizedTest
     @CsvSource({"live-run-too-short.rec, too short", "live-run-idle-starter.rec, --starter 2"})
     void keepTheReasonWhyAShortRunHasFailed(String name, String reason) {
@@ -151,7 +149,7 @@ class StoredRecordingsTest {
                 report.path("answer").toString());
     }
 
-    /** The user has asked for transaction 1 of a block that contains only its coinbase. */
+    /// The user has asked for transaction 1 of a block that contains only its coinbase.
     @Test
     void keepABlockThatLacksTheChosenTransaction() {
         JsonNode report = report("0.17.0/recordings/live-bitcoin-missing-transaction.rec");
@@ -178,7 +176,7 @@ class StoredRecordingsTest {
                 .asDouble();
     }
 
-    /** In these recordings, four keys with the same identifier have overwritten each other. */
+    /// In these recordings, four keys with the same identifier have overwritten each other.
     @ParameterizedTest
     @ValueSource(strings = {"0.8.0", "0.9.0"})
     void replayEvenIfChordHadLostValues(String release) {

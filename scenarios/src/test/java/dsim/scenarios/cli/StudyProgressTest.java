@@ -17,7 +17,7 @@ class StudyProgressTest {
     @TempDir
     private Path directory;
 
-    /** With 1,000 peers at 500 kbit/s, N F/(u_s + N u) = 15,000,000/530 s. */
+    /// With 1,000 peers at 500 kbit/s, N F/(u_s + N u) = 15,000,000/530 s.
     @Test
     void showsTheLeastTimesOfADistributionBeforeItsTrials() {
         Shell.Said said = Shell.in(directory)

@@ -29,13 +29,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.NodeList;
 
-/** {@code --svg} writes the figures of a report. */
+/// `--svg` writes the figures of a report.
 class SvgOptionTest {
 
     private static final String RUN = "run chang-roberts-all-start";
     private static final String ARROWS = "messages-between-the-nodes";
 
-    /** A user's study and algorithm that have an option {@code --svg} of their own. */
+    /// A user's study and algorithm that have an option `--svg` of their own.
     @AlgorithmProvider.Names("idle")
     public static final class OwnNames implements AlgorithmProvider {
 
@@ -109,7 +109,7 @@ class SvgOptionTest {
         assertThat(directory.resolve("replay.svg")).hasSameBinaryContentAs(directory.resolve("run.svg"));
     }
 
-    /** Nodes 5 to 9 ask all higher ones, 5 + 4 + 3 + 2 + 1 times, and the dead node 10 gives 5 answers fewer. */
+    /// Nodes 5 to 9 ask all higher ones, 5 + 4 + 3 + 2 + 1 times, and the dead node 10 gives 5 answers fewer.
     @Test
     void drawsEachMessageOfAShortRun() throws Exception {
         dsim("run bully-coordinator-collapses --svg run.svg");
@@ -120,7 +120,7 @@ class SvgOptionTest {
                 .anyMatch(text -> text.contains("grey bar"));
     }
 
-    /** Makefiles rely on these names. The first is the main figure. */
+    /// Makefiles rely on these names. The first is the main figure.
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
         alpha --rules top-half,preferential --attractiveness 0 --sizes 21,1001 --seeds 1..5 --bootstrap 0; \
@@ -160,7 +160,7 @@ class SvgOptionTest {
                 .containsExactly("Bully: m² + m", "ring: 2m + 1", "Chang–Roberts: 3m − 1", "10");
     }
 
-    /** {@code -Dgolden.renew=true} updates the picture. */
+    /// `-Dgolden.renew=true` updates the picture.
     @Test
     void writesThePictureOfTheReadme() throws Exception {
         String command = "measure alpha --sizes 4,21,10000 --brief --svg alpha.svg";

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** What a user needs to turn a sweep into a figure: any number of a run, and a control to compare with. */
+/// What a user needs to turn a sweep into a figure: any number of a run, and a control to compare with.
 class SweepFiguresTest {
 
     @TempDir

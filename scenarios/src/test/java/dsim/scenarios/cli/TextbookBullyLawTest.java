@@ -20,10 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The coordinator of n processes crashes, and a survivor with d processes above it starts. The best survivor then wins
- * for d² + n − 1 messages.
- */
+/// The coordinator of n processes crashes, and a survivor with d processes above it starts. The best survivor then wins
+/// for d² + n − 1 messages.
 class TextbookBullyLawTest {
 
     private static final String LAB = "bully-coordinator-collapses ";
@@ -143,7 +141,8 @@ class TextbookBullyLawTest {
         }
     }
 
-    /** Each running process from the starter on asks all higher ones, the running ones answer, and n − 1 hear the result. */
+    /// Each running process from the starter on asks all higher ones, the running ones answer, and n − 1 hear the
+    /// result.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         --order smallest --crash p1@500ms                          | p5 | 25
@@ -176,7 +175,7 @@ class TextbookBullyLawTest {
                 .isEqualTo(verdict);
     }
 
-    /** The digests are from 0.18.0, in which these runs pass. */
+    /// The digests are from 0.18.0, in which these runs pass.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         --crash p5@500ms --crash p3@495ms+500ms                                    | 32277246d06d994365b230bdb49410d2
@@ -250,7 +249,7 @@ class TextbookBullyLawTest {
         assertThat(sweep.get("answer").toString()).doesNotContain("starter");
     }
 
-    /** If all seven nodes elect at the start, p5's election is only a small part of the mean. */
+    /// If all seven nodes elect at the start, p5's election is only a small part of the mean.
     @ParameterizedTest
     @CsvSource({"highest, 1, true", "none, 2, false"})
     void aSweepNamesTheStarterOnlyOfASingleElection(String initialLeader, int elections, boolean isNamed) {

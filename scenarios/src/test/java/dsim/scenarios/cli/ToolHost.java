@@ -9,7 +9,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.spi.ToolProvider;
 
-/** A user's program that calls dsim. If all is well, it prints nothing, and exits with 0 while a server still runs. */
+/// A user's program that calls dsim. If all is well, it prints nothing, and exits with 0 while a server still runs.
 final class ToolHost {
 
     private static final ToolProvider DSIM = ToolProvider.findFirst("dsim").orElseThrow();

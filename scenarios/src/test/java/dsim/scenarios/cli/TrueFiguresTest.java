@@ -22,7 +22,7 @@ import org.w3c.dom.Element;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A figure says nothing that its answer contradicts, and the main figure shows what the answer is about. */
+/// A figure says nothing that its answer contradicts, and the main figure shows what the answer is about.
 class TrueFiguresTest {
 
     private static final String PARTITION = "{at: 7s, partition: [[p1, p2], [p3, p4]]";
@@ -37,7 +37,7 @@ class TrueFiguresTest {
         return Shell.in(directory).run(line.split(" ", -1));
     }
 
-    /** Runs a command, and returns its report. */
+    /// Runs a command, and returns its report.
     private JsonNode draw(String command) {
         return JsonMapper.shared()
                 .readTree(dsim(command + " --json --svg main.svg").out());
@@ -116,7 +116,7 @@ class TrueFiguresTest {
         assertThat(figure().look("Chang–Roberts")).isEqualTo(formulas.look("Chang–Roberts: 3m − 1"));
     }
 
-    /** The check fails when p2 begins to lead beside p4. */
+    /// The check fails when p2 begins to lead beside p4.
     @Test
     void marksTheTimeOfAFailure() throws IOException {
         drawBully(PARTITION + ", for: 10s}", "{always: at-most-one-leader}");
@@ -152,7 +152,7 @@ class TrueFiguresTest {
         assertThat(figure().prose()).doesNotContain("at-most-one-leader");
     }
 
-    /** p2 leads from 2 s on, and p1 resigns at 2.5 s or at 6 s. A handover may take 1 s. */
+    /// p2 leads from 2 s on, and p1 resigns at 2.5 s or at 6 s. A handover may take 1 s.
     @ParameterizedTest
     @CsvSource({"2.5, 2.2s, 0, is one of several leaders", "6, 4.2s, 1, leads beside another leader"})
     void marksTwoLeadingProgramsAsWrongOnlyAfterTheHandover(
@@ -183,7 +183,7 @@ class TrueFiguresTest {
                 .containsExactly(category, category);
     }
 
-    /** The differences are 0, −10 s and +52 s, so their average is 14 s. */
+    /// The differences are 0, −10 s and +52 s, so their average is 14 s.
     @Test
     void measuresTimesOfDayFromTheFirstClock() throws IOException {
         JsonNode report = draw("run berkeley --clock 13:15:15,13:15:05,13:16:07");
@@ -215,7 +215,7 @@ class TrueFiguresTest {
         assertThat(figure().prose()).contains("first 5 of 13");
     }
 
-    /** The owner of a key is the first member at or after it. The ring has the members 0, 1 and 3. */
+    /// The owner of a key is the first member at or after it. The ring has the members 0, 1 and 3.
     @ParameterizedTest
     @CsvSource({"6, 6, 0", "2, 2, 3", "'1,2', 1, 1", "'2,1', 2, 3"})
     void drawsTheFirstKeyOfAnExercise(String keys, String key, String owner) throws IOException {
@@ -226,7 +226,7 @@ class TrueFiguresTest {
         assertThat(report.at("/lookup/identifier").asString()).isEqualTo(key);
     }
 
-    /** After the crash, the request goes round the ring and returns to its first node. */
+    /// After the crash, the request goes round the ring and returns to its first node.
     @ParameterizedTest
     @ValueSource(strings = {"chord", "chord --crash n6@100s"})
     void drawsAnArrowForEachHopOfTheFirstRequest(String run) throws IOException {
@@ -265,7 +265,7 @@ class TrueFiguresTest {
                 .contains("x^-α");
     }
 
-    /** With 8 live nodes, the ring sends 2m + 1 messages, and 4m + 1 with acknowledgements. */
+    /// With 8 live nodes, the ring sends 2m + 1 messages, and 4m + 1 with acknowledgements.
     @ParameterizedTest
     @CsvSource({"--sizes 8, ACKs not counted, 17", "--loss 0% --seeds 1..2, ACKs counted, 33.0"})
     void saysInEachTitleWhetherAcknowledgementsCount(String options, String words, String cost) {

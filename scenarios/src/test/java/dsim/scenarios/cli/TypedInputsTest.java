@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the user types is neither replaced nor dropped in silence. */
+/// What the user types is neither replaced nor dropped in silence.
 class TypedInputsTest {
 
     private static final Path RELEASES = Path.of("src/test/resources/releases").toAbsolutePath();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which existing files an output replaces, copies or refuses. {@link FileOptionsIT} tries every option. */
+/// Which existing files an output replaces, copies or refuses. [FileOptionsIT] tries every option.
 class UsersFilesTest {
 
     private static final String RUN = "run ring-process-five-starts ";

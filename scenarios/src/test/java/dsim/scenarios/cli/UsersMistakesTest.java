@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Mistakes in an algorithm that {@code --algorithms} has loaded. */
+/// Mistakes in an algorithm that `--algorithms` has loaded.
 class UsersMistakesTest {
 
     private static final List<String> COMMANDS =
@@ -87,7 +87,7 @@ class UsersMistakesTest {
         }
     }
 
-    /** This needs new processes, because the JVM of the tests has all assertions enabled. */
+    /// This needs new processes, because the JVM of the tests has all assertions enabled.
     @Test
     @Tag("proof")
     void failARunIfTheyBreakAnAssertion() throws IOException, InterruptedException {

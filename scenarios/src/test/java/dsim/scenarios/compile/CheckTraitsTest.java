@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The traits of a check decide which scenarios are valid and what they mean, so a released check must keep these results. */
+/// The traits of a check decide which scenarios are valid and what they mean, so a released check must keep these
+/// results.
 class CheckTraitsTest {
 
     private static final ScenarioReader READER = new ScenarioReader(AlgorithmRegistry.ofClassPath());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Requests that are drawn from the seed. */
+/// Requests that are drawn from the seed.
 class GeneratedWorkloadTest {
     private static final String PUTS =
             "{at: 1s, every: 20ms..60ms, until: 3s, do: put, node: {pick: 1, of: n}, key: {one-of: [a, 'b, c']}, value: {unique: v}}";

@@ -27,7 +27,7 @@ class RemovedChecksTest {
     @TempDir
     Path directory;
 
-    /** The marked check always fails, so the exit code shows whether it was judged. */
+    /// The marked check always fails, so the exit code shows whether it was judged.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         run s.yaml                                                | 1

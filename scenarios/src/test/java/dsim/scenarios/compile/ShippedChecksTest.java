@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A shipped scenario still asks its question after a user has changed it. */
+/// A shipped scenario still asks its question after a user has changed it.
 class ShippedChecksTest {
 
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
@@ -80,7 +80,8 @@ class ShippedChecksTest {
                         .outcome());
     }
 
-    /** The length and the kinds of a storm follow the checks, so a new check can change them. The digests are from 0.8.0. */
+    /// The length and the kinds of a storm follow the checks, so a new check can change them. The digests are from
+    /// 0.8.0.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         arbitrage-calm-feed     | 6536adfb9cb300dc06475a3a5d936b9e
@@ -93,7 +94,7 @@ class ShippedChecksTest {
         assertEquals(digest, ScenarioRun.evaluate(stormed).digest());
     }
 
-    /** The digest is from 0.8.0, when small rings did not report all their fingers. */
+    /// The digest is from 0.8.0, when small rings did not report all their fingers.
     @Test
     void drawsTheReleasedStormOfChord() {
         Scenario stormed = read(

@@ -17,11 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The example {@code assignment} marks edited copies of its reference solution. A defect breaks one rule, and a dialect none. */
+/// The example `assignment` marks edited copies of its reference solution. A defect breaks one rule, and a dialect
+/// none.
 @Tag("proof")
 class AssignmentIT {
 
-    /** The extra credit of the course: the member ignores all messages for a while, and then holds an election. */
+    /// The extra credit of the course: the member ignores all messages for a while, and then holds an election.
     private static final String FEIGNING = """
             def feign(self):
                 import random, time
@@ -38,7 +39,7 @@ class AssignmentIT {
                 threading.Thread(target=self.feign, daemon=True).start()
         """;
 
-    /** Each edit has pairs of a text and its replacement. */
+    /// Each edit has pairs of a text and its replacement.
     private static final ImmutableMap<String, ImmutableList<String>> EDITS =
             ImmutableMap.<String, ImmutableList<String>>builder()
                     .put(
@@ -141,7 +142,7 @@ class AssignmentIT {
         lab.dsim("grade lab/lab.yaml kim --seeds 1 --no-variations --brief").assertSays(exitCode, reason);
     }
 
-    /** After a much shorter crash, a correct program may not have won yet either. */
+    /// After a much shorter crash, a correct program may not have won yet either.
     @Test
     void showsAStudentAScenarioThatTheReferencePasses() throws IOException {
         handIn("kim", "timid");

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CheckResultIT {
 
-    /** Beside Raft, {@code has-leader} reads the actors. Beside Bully, it reads the lines of the programs. */
+    /// Beside Raft, `has-leader` reads the actors. Beside Bully, it reads the lines of the programs.
     @ParameterizedTest
     @CsvSource({"raft, OTHER", "bully, NEEDS_ALL_FACTS"})
     void unmatchedRuleCanExcuseOnlyACheckOfPrograms(String algorithm, CheckResult.Kind kind, @TempDir Path directory)

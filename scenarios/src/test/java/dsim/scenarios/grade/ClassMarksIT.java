@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No name of a duty, and no row of the class list, changes or hides the marks of another duty or student. */
+/// No name of a duty, and no row of the class list, changes or hides the marks of another duty or student.
 class ClassMarksIT {
 
     private static final String GRADE = "grade s.yaml all --seeds 1 --no-variations --csv m.csv";
@@ -88,7 +88,7 @@ class ClassMarksIT {
                 marks.columns("result", "points", "open points", "number", "points #2"));
     }
 
-    /** Python 3.12 accepts the first three programs and refuses the others. */
+    /// Python 3.12 accepts the first three programs and refuses the others.
     @Test
     void failsOnlyTheSyntaxErrorsThatNoPythonAccepts() throws IOException {
         lab.write("all/quotes/a.py", "print(f'ready {', '.join('ab')!r:>{4}}')");

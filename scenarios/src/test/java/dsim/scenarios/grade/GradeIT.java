@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pass needs evidence in every seed, a failure is the program's own, and all else is open. */
+/// A pass needs evidence in every seed, a failure is the program's own, and all else is open.
 @Tag("proof")
 class GradeIT {
 
     private static final String READY = "stop: {at: 2s}\nexpect: [{finally: {prints: ready}}]\n";
 
-    /** Takes one recv for one request. */
+    /// Takes one recv for one request.
     private static final String DESK = """
         s = socket.create_server(('localhost', 7500))
         c = s.accept()[0]
@@ -222,7 +222,7 @@ class GradeIT {
                 .assertSays(5, "gus open no result", "0 messages (--for allows more)", "p was at a.py:2");
     }
 
-    /** With so many seeds, the student is not finished before the test stops the command. */
+    /// With so many seeds, the student is not finished before the test stops the command.
     @Test
     void showsProgressOnATerminalBeforeTheFirstStudentIsFinished() throws IOException {
         lab.write("s.yaml", READY + "nodes: {p: {python: a.py}}");

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The assignments mark edited copies of their reference solutions. A defect costs the points of its duties, and another wording none. */
+/// The assignments mark edited copies of their reference solutions. A defect costs the points of its duties, and
+/// another wording none.
 @Tag("proof")
 class LabsIT {
 
@@ -42,7 +43,7 @@ class LabsIT {
         save("skeleton", ofSkeleton, Files.readString(lab.directory().resolve("lab/skeleton/" + file)));
     }
 
-    /** Hands in the reference solution with some texts replaced, each by the one after it. */
+    /// Hands in the reference solution with some texts replaced, each by the one after it.
     private void handIn(String student, String points, String... edits) throws IOException {
         String text = Files.readString(lab.directory().resolve("lab/reference/" + program));
         for (int i = 0; i < edits.length; i += 2) {

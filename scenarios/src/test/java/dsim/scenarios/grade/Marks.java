@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The CSV file of {@code grade}. */
+/// The CSV file of `grade`.
 record Marks(Path file) {
 
-    /** Some cells of each student, between spaces. */
+    /// Some cells of each student, between spaces.
     ImmutableMap<String, String> columns(String... names) throws IOException {
         try (CsvReader<NamedCsvRecord> rows =
                 CsvReader.builder().ofNamedCsvRecord(Files.readString(file).replace("\uFEFF", ""))) {

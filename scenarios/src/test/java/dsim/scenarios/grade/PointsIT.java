@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A duty gives its points if it passes with every seed. Open points and what only a variation shows are counted apart. */
+/// A duty gives its points if it passes with every seed. Open points and what only a variation shows are counted apart.
 @Tag("proof")
 class PointsIT {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A teacher names the folder {@code in}, and gets one row for each record below it. */
+/// A teacher names the folder `in`, and gets one row for each record below it.
 class RecordSearchTest {
 
     private static final String SCENARIO = "bully-coordinator-collapses";
@@ -181,7 +181,7 @@ class RecordSearchTest {
         assertThat(said.err()).contains("'in/page.html'", "'in/folder'", "'in/run/run.json'", "'in/log/run.json'");
     }
 
-    /** A page never has an event log. A record has one, even if it is named like a page. */
+    /// A page never has an event log. A record has one, even if it is named like a page.
     @Test
     void leavesOutARecordButNoPageBesideALinkedLog() throws Exception {
         handIn(1, "--html", "in/ada.html");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Marks follow the present files, and the files of {@code grade} neither leak nor get lost. */
+/// Marks follow the present files, and the files of `grade` neither leak nor get lost.
 @Tag("proof")
 class RegradingIT {
 
@@ -42,7 +42,7 @@ class RegradingIT {
         return Files.readString(lab.directory().resolve(file));
     }
 
-    /** The checker computes the name {@code p}, so no hash covers that file. */
+    /// The checker computes the name `p`, so no hash covers that file.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -83,7 +83,7 @@ class RegradingIT {
         assertThat(again.err().contains("reused")).isEqualTo(isReused);
     }
 
-    /** Python opens only the cached bytecode of a module that has been imported before. */
+    /// Python opens only the cached bytecode of a module that has been imported before.
     @ParameterizedTest
     @CsvSource({"answers.py, true", "p/answers.py, false"})
     void followsAModuleWithCachedBytecode(String module, boolean isReused) throws IOException, InterruptedException {

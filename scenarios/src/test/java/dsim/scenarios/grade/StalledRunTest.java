@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Grading and shrinking compare runs. They must draw no conclusion from a run that has stalled. */
+/// Grading and shrinking compare runs. They must draw no conclusion from a run that has stalled.
 class StalledRunTest {
 
     private static final ImmutableSet<Variation> VARIATIONS = ImmutableSet.copyOf(Variation.values());

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The saved scenario and the advice of a hunt have to suit the mended program. */
+/// The saved scenario and the advice of a hunt have to suit the mended program.
 @Tag("proof")
 class AnswerOfHuntIT {
 

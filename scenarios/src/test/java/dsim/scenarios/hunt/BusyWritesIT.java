@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A hunt ends even if split writes make a program retry without a pause. */
+/// A hunt ends even if split writes make a program retry without a pause.
 @Tag("proof")
 class BusyWritesIT {
     @ParameterizedTest

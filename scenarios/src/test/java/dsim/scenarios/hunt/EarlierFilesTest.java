@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.ObjectMapper;
 
-/** A hunt replaces no scenario of another hunt or of the user, and prints its result even if it cannot write. */
+/// A hunt replaces no scenario of another hunt or of the user, and prints its result even if it cannot write.
 class EarlierFilesTest {
 
     @ParameterizedTest
@@ -37,7 +37,7 @@ class EarlierFilesTest {
         assertFalse(Files.exists(directory.resolve(name + "-3.yaml")));
     }
 
-    /** The name of a file has at most 255 bytes. */
+    /// The name of a file has at most 255 bytes.
     @Test
     void printsItsResultAndFailsIfTheScenarioCannotBeWritten(@TempDir Path directory) throws IOException {
         String name = "a".repeat(250) + ".yaml";

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A hunt finds the bug of each Python exercise, and the mended program passes the scenario that the hunt has saved. */
+/// A hunt finds the bug of each Python exercise, and the mended program passes the scenario that the hunt has saved.
 @Tag("proof")
 class ExercisesIT {
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The story of a failure, and the number of runs that {@code hunt} needs for it. */
+/// The story of a failure, and the number of runs that `hunt` needs for it.
 @Tag("proof")
 class FailureStoryIT {
 

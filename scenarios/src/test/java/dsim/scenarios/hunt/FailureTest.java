@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class FailureTest {
 
-    /** Each node that is cut off becomes a second leader beside p4. */
+    /// Each node that is cut off becomes a second leader beside p4.
     private static RunResult run(String cutOff, String otherFault, String checks) {
         return ScenarioRun.evaluate(Scenario.parse("""
             stop: {at: 30s}

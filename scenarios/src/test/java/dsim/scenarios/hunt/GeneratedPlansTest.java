@@ -22,10 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Random faults neither rescue a broken election nor blame a correct one, whatever the plan is. The broken election never probes its
- * leader. {@code -Dplans=1000} generates more plans.
- */
+/// Random faults neither rescue a broken election nor blame a correct one, whatever the plan is. The broken election
+/// never probes its leader. `-Dplans=1000` generates more plans.
 class GeneratedPlansTest {
 
     private static final int PLANS = Integer.getInteger("plans", 20);
@@ -34,7 +32,7 @@ class GeneratedPlansTest {
     @TempDir
     Path directory;
 
-    /** The highest node crashes and restarts, and there is one other fault. Times are in milliseconds. */
+    /// The highest node crashes and restarts, and there is one other fault. Times are in milliseconds.
     private record Plan(String probeEvery, int crashAt, int downFor, String otherFault, String deadline, int chaosTo) {
 
         static Plan of(int number, String probeEvery) {
@@ -85,7 +83,7 @@ class GeneratedPlansTest {
                 .toList();
     }
 
-    /** The plans that fail with any seed, if there are no random faults. */
+    /// The plans that fail with any seed, if there are no random faults.
     private static List<Plan> failingPlans() {
         List<Plan> plans = plans().stream()
                 .filter(plan -> verdicts(plan.withRestart()).contains(Status.FAIL))

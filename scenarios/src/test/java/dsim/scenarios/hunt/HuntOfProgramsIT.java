@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a hunt among programs keeps and shows. */
+/// What a hunt among programs keeps and shows.
 @Tag("proof")
 class HuntOfProgramsIT {
 

@@ -14,7 +14,7 @@ import dsim.scenarios.run.ScenarioRun;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The nodes that faults and checks report as values, for shrinking and for the table of events. */
+/// The nodes that faults and checks report as values, for shrinking and for the table of events.
 class InvolvedNodesTest {
 
     private static RunResult run(String fault) {

@@ -23,10 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The short answer and the page of a hunt show each fault of the shrunk file that had an effect before the failure.
- * The oracle is the list of faults in a further run of that file.
- */
+/// The short answer and the page of a hunt show each fault of the shrunk file that had an effect before the failure.
+/// The oracle is the list of faults in a further run of that file.
 class KeptFaultsLawTest {
 
     private static final String HIDDEN = "other fault";
@@ -89,7 +87,7 @@ class KeptFaultsLawTest {
         return String.format(Locale.ROOT, " %.3f ", nanos / 1e9);
     }
 
-    /** The pauses have nothing to do with the failure, so the trail would not choose them by itself. */
+    /// The pauses have nothing to do with the failure, so the trail would not choose them by itself.
     @ParameterizedTest
     @ValueSource(ints = {12, 13})
     void endsAtTwelveFaults(int faults) throws IOException {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The hunt that follows a failure leaves out the faults that the failure needs. */
+/// The hunt that follows a failure leaves out the faults that the failure needs.
 @Tag("proof")
 class NextHuntIT {
 

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A user's algorithm is written neither for reruns, nor for the short answer of a failure. */
+/// A user's algorithm is written neither for reruns, nor for the short answer of a failure.
 class OwnAlgorithmCausesTest {
 
     private static final String ANSWER = "Everybody keeps quiet.";

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Counts the bugs of {@link PlantedRaft} that random faults find. The manual quotes the printed figures. */
+/// Counts the bugs of [PlantedRaft] that random faults find. The manual quotes the printed figures.
 @Tag("proof")
 class PlantedBugsTest {
 
@@ -45,7 +45,7 @@ class PlantedBugsTest {
                 failing(scenario(Bug.NONE, "{storm: true}"), 1, 3000).boxed().toList());
     }
 
-    /** Contains each bug once for each trial that finds it. */
+    /// Contains each bug once for each trial that finds it.
     private static Multiset<Bug> found(String chaos) {
         Multiset<Bug> found = EnumMultiset.create(Bug.class);
         for (Bug bug : EnumSet.complementOf(EnumSet.of(Bug.NONE))) {

@@ -23,33 +23,31 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/**
- * A small Raft (Ongaro and Ousterhout, 2014) in which one of ten classic bugs can be planted. It replicates one register, and the
- * leader is its own client.
- */
+/// A small Raft (Ongaro and Ousterhout, 2014) in which one of ten classic bugs can be planted. It replicates one
+/// register, and the leader is its own client.
 final class PlantedRaft implements Actor<PlantedRaft.Message, PlantedRaft.Timer> {
 
     enum Bug {
         NONE,
-        /** A voter ignores the candidate's log. */
+        /// A voter ignores the candidate's log.
         NO_LOG_CHECK,
-        /** A leader answers reads without asking a majority. */
+        /// A leader answers reads without asking a majority.
         LOCAL_READ,
-        /** A voter compares the lengths of logs, but not their last terms. */
+        /// A voter compares the lengths of logs, but not their last terms.
         LONGER_LOG_WINS,
-        /** A follower commits entries that the leader's message has not confirmed. */
+        /// A follower commits entries that the leader's message has not confirmed.
         COMMIT_UNCHECKED_TAIL,
-        /** A candidate counts the same voter twice. This matters only with five or more nodes. */
+        /// A candidate counts the same voter twice. This matters only with five or more nodes.
         DUPLICATE_VOTE,
-        /** A candidate counts a vote of an earlier term. */
+        /// A candidate counts a vote of an earlier term.
         STALE_VOTE,
-        /** A follower cuts its log after each message, even without a conflict. */
+        /// A follower cuts its log after each message, even without a conflict.
         TRUNCATE_ALWAYS,
-        /** A restarted node has forgotten its vote. */
+        /// A restarted node has forgotten its vote.
         VOTE_NOT_SAVED,
-        /** A leader commits an entry of an earlier term by counting its copies. */
+        /// A leader commits an entry of an earlier term by counting its copies.
         OLD_TERM_COMMIT,
-        /** A leader believes a reply of an earlier term. */
+        /// A leader believes a reply of an earlier term.
         STALE_REPLY
     }
 
@@ -70,7 +68,7 @@ final class PlantedRaft implements Actor<PlantedRaft.Message, PlantedRaft.Timer>
     record Append(int term, int previous, int previousTerm, ImmutableList<Entry> entries, int committed)
             implements Message {}
 
-    /** The index is the last matching entry or, after a refusal, the entry to send next. */
+    /// The index is the last matching entry or, after a refusal, the entry to send next.
     record Reply(int term, boolean isAccepted, int index) implements Message {}
 
     record SteppedDown() implements Observation {}

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SeedAsWrittenTest {
 
-    /** The program fails exactly if no interruption delays its threads. */
+    /// The program fails exactly if no interruption delays its threads.
     @Test
     void aHuntOfOneSeedSavesTheFailureThatVariationsHide(@TempDir Path directory) throws IOException {
         PythonLab.assumePython();

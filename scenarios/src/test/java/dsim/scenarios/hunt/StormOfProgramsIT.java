@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The verdicts of storms on programs, whose promises dsim cannot know. */
+/// The verdicts of storms on programs, whose promises dsim cannot know.
 @Tag("proof")
 class StormOfProgramsIT {
 
@@ -72,7 +72,7 @@ class StormOfProgramsIT {
         lab.dsim("hunt s.yaml --storm --seeds 1..2 --faults " + kinds).assertSays(exitCode);
     }
 
-    /** Only the second start of a prints the line. The plan restarts a at 5 s. */
+    /// Only the second start of a prints the line. The plan restarts a at 5 s.
     @ParameterizedTest
     @CsvSource({"1s, recovered, 0", "8s, recovered, 0", "8s, confused, 1"})
     void demandsALineOnlyAfterThePlannedRestart(String randomCrashAt, String line, int exitCode) throws IOException {

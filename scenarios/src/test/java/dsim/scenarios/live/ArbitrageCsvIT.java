@@ -17,10 +17,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The CSV file of {@code live arbitrage} lists the factor of each cycle, and its figure shows the gain. */
+/// The CSV file of `live arbitrage` lists the factor of each cycle, and its figure shows the gain.
 class ArbitrageCsvIT {
 
-    /** The captured quotes of {@link ArbitrageCommandsIT}, whose cycle gains 0.819893 %. */
+    /// The captured quotes of [ArbitrageCommandsIT], whose cycle gains 0.819893 %.
     private static final byte[] QUOTES = HexFormat.of()
             .parseHex("000660bb145534555553444348461b47acc5a700f03f00000000000000000000"
                     + "000660bb14553455455552555344431cebe2369af13f00000000000000000000"

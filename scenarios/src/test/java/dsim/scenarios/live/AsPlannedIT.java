@@ -40,13 +40,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The simulator is the oracle for live runs that follow the plan of their scenario. */
+/// The simulator is the oracle for live runs that follow the plan of their scenario.
 class AsPlannedIT {
 
     @TempDir
     private Path directory;
 
-    /** Runs a scenario, and asserts that its recording replays with the same result. */
+    /// Runs a scenario, and asserts that its recording replays with the same result.
     private RunResult live(String yaml, TraceSink listener) throws Exception {
         Path file = directory.resolve("run.rec");
         LiveResult result;
@@ -151,7 +151,7 @@ class AsPlannedIT {
         assertEquals(Status.VACUOUS, live.outcome(), "the last restart had no effect");
     }
 
-    /** Collects the events of the plan, and asserts that a paused node receives nothing. */
+    /// Collects the events of the plan, and asserts that a paused node receives nothing.
     private static TraceSink plannedEvents(List<String> events) {
         Set<Address> paused = new HashSet<>();
         return event -> {
@@ -194,7 +194,7 @@ class AsPlannedIT {
         assertEquals(Status.FAIL, live.outcome());
     }
 
-    /** A slave sets its offset only if it finds no persisted state. */
+    /// A slave sets its offset only if it finds no persisted state.
     @ParameterizedTest
     @CsvSource({"kept, 1", "lost, 2"})
     void restoresThePersistedState(String state, int offsets) throws Exception {

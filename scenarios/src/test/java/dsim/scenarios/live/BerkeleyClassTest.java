@@ -21,10 +21,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Berkeley's slaves name a master with the wrong sign. However they join, no slave suspects a correct master, and the master suspects no slave. */
+/// Berkeley's slaves name a master with the wrong sign. However they join, no slave suspects a correct master, and the
+/// master suspects no slave.
 class BerkeleyClassTest {
 
-    /** The nodes that suspect another node within three minutes. */
+    /// The nodes that suspect another node within three minutes.
     private static Set<String> accusers(String masterParams, String slaves) {
         Set<String> accusers = new TreeSet<>();
         Scenario scenario = Scenario.parse(
@@ -59,7 +60,7 @@ class BerkeleyClassTest {
         }
     }
 
-    /** In such a class, the average often changes its direction in four rounds in a row. */
+    /// In such a class, the average often changes its direction in four rounds in a row.
     @SeededTest(seeds = 25)
     @Tag("proof")
     void suspectNobodyIfThirtySlavesJoinWithinAMinute(Seed seed) {
@@ -69,7 +70,8 @@ class BerkeleyClassTest {
         assertEquals(Set.of(), accusers("", slaves(offsets, _ -> random.nextInt(60_000))));
     }
 
-    /** Newcomer i moves the average of i + 2 clocks by 100 s, up and down in turn. Only the quiet rounds between them tell this from a wrong sign. */
+    /// Newcomer i moves the average of i + 2 clocks by 100 s, up and down in turn. Only the quiet rounds between them
+    /// tell this from a wrong sign.
     @Test
     void suspectNobodyIfEqualReversalsAreRoundsApart() {
         List<Integer> offsets = List.of(200, -200, 400, -400, 600, -600, 800, -800);

@@ -19,10 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Binance's prices of 2020-04-15, served by a stand-in that reports each broken rule of the protocols. The expected results come from an
- * enumeration of the cycles.
- */
+/// Binance's prices of 2020-04-15, served by a stand-in that reports each broken rule of the protocols. The expected
+/// results come from an enumeration of the cycles.
 @Tag("proof")
 @EnabledIfSystemProperty(named = "markets.data", matches = ".+")
 @EnabledIfSystemProperty(named = "markets.server", matches = ".+")
@@ -31,7 +29,7 @@ class CapturedMarketIT {
     @TempDir
     private Path directory;
 
-    /** Runs the detector until it has received a price that the stand-in publishes after all others. */
+    /// Runs the detector until it has received a price that the stand-in publishes after all others.
     private JsonObject listen(String exchange, String path, String options) throws Exception {
         String data = Path.of(System.getProperty("markets.data"), "binance-2020-04-15-")
                 .toString();

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** dsim's NTP against the real chrony. The options {@code -x} and {@code -Q} keep chrony from setting the clock. */
+/// dsim's NTP against the real chrony. The options `-x` and `-Q` keep chrony from setting the clock.
 @Tag("proof")
 @EnabledIfSystemProperty(named = "chronyd", matches = ".+")
 class ChronyIT {
@@ -38,7 +38,7 @@ class ChronyIT {
         return Shell.in(directory).run(line.split(" ", -1));
     }
 
-    /** With directives on the command line, chrony reads no configuration of the machine. */
+    /// With directives on the command line, chrony reads no configuration of the machine.
     private Process chronyd(String mode, String... directives) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("chronyd"),
@@ -55,14 +55,14 @@ class ChronyIT {
         return new ProcessBuilder(command).redirectErrorStream(true).start();
     }
 
-    /** For chrony, port 0 means that it serves nobody. */
+    /// For chrony, port 0 means that it serves nobody.
     private static int freePort() throws IOException {
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
     }
 
-    /** chrony prints nothing when its port opens, so this method asks until it gets an answer. */
+    /// chrony prints nothing when its port opens, so this method asks until it gets an answer.
     private static void awaitAnswer(Process server, int port) throws IOException {
         byte[] request = new byte[48];
         request[0] = 0x23;
@@ -111,7 +111,7 @@ class ChronyIT {
         askChrony("# no source").assertSays(ExitCode.UNREACHABLE, "not synchronized");
     }
 
-    /** chrony ignores round trips above {@code maxdelay}, so its error is at most half of that time. */
+    /// chrony ignores round trips above `maxdelay`, so its error is at most half of that time.
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
     void measuresTheOffsetOfOurServer(int version) throws IOException {

@@ -11,10 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The elections of a class, in every order of starting. The oracle is the textbook: the highest node wins. */
+/// The elections of a class, in every order of starting. The oracle is the textbook: the highest node wins.
 class ClassElectionsTest {
 
-    /** The parameters of the shipped labs. */
+    /// The parameters of the shipped labs.
     enum Lab {
         BULLY("bully", "probe-every: 1s"),
         QUIET_BULLY("bully", "initial-leader: highest, probe-every: never"),
@@ -33,7 +33,7 @@ class ClassElectionsTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final int NOBODY = 0;
 
-    /** Starts a class in which p1 holds an election soon after its start. */
+    /// Starts a class in which p1 holds an election soon after its start.
     private static VirtualClass started(Lab lab, List<Integer> sequence, int odd, int old) {
         VirtualClass group = new VirtualClass(lab.algorithm, lab.params);
         for (int node : sequence) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A group survives a real process that comes late with other options, or that is started again. */
+/// A group survives a real process that comes late with other options, or that is started again.
 @Tag("proof")
 class ClassMistakesIT {
 
@@ -71,7 +71,8 @@ class ClassMistakesIT {
         assertReplays();
     }
 
-    /** Other identities are the effect of another seed. Here they are written out, so that p3 takes itself for the strongest or the weakest node. */
+    /// Other identities are the effect of another seed. Here they are written out, so that p3 takes itself for the
+    /// strongest or the weakest node.
     @ParameterizedTest
     @CsvSource({"bully-leader-crash, 13", "bully-leader-crash, 10", "ring-leader-crash, 13"})
     void electsWithoutANodeOfOtherIdentitiesUntilItIsCorrected(String name, int identity) throws Exception {
@@ -95,7 +96,7 @@ class ClassMistakesIT {
         assertReplays();
     }
 
-    /** Nobody would take an unknown candidate off the ring once its own process has ended. */
+    /// Nobody would take an unknown candidate off the ring once its own process has ended.
     @Test
     void forwardsNoUnknownCandidateInChangRoberts() throws IOException {
         Addresses.write(directory, "p1", "p2", "p3");

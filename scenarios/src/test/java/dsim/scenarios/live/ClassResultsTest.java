@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Tests the answers that the processes of a class print in particular situations, in virtual time. */
+/// Tests the answers that the processes of a class print in particular situations, in virtual time.
 class ClassResultsTest {
 
     private static Classroom classroom(ParseResult lab, TraceSink listener) {
@@ -34,7 +34,7 @@ class ClassResultsTest {
         return Maps.toMap(classroom.nodes(), classroom::stop);
     }
 
-    /** The first word of each warning, which is the node that the warning is about. */
+    /// The first word of each warning, which is the node that the warning is about.
     private static List<String> blamedIn(LiveResult result) {
         return result.run().warnings().stream()
                 .map(warning -> warning.substring(0, warning.indexOf(' ')))

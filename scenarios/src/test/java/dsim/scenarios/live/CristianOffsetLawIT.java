@@ -21,10 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/**
- * The law of {@code live cristian}: the reported offset is within the reported bound of the real offset. Both programs read this
- * machine's clock, so the real offset is the server's {@code --offset}.
- */
+/// The law of `live cristian`: the reported offset is within the reported bound of the real offset. Both programs read
+/// this machine's clock, so the real offset is the server's `--offset`.
 class CristianOffsetLawIT {
 
     @TempDir

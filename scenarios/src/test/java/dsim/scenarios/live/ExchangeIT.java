@@ -31,12 +31,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code live arbitrage} against exchanges on loopback, over real TLS. Every recording must replay. */
+/// `live arbitrage` against exchanges on loopback, over real TLS. Every recording must replay.
 class ExchangeIT {
 
     private static final String PASSWORD = "for-tests";
 
-    /** USDT → ETH → BTC → USDT before fees, once the bid of ETH/BTC is 0.052. */
+    /// USDT → ETH → BTC → USDT before fees, once the bid of ETH/BTC is 0.052.
     private static final double GAIN = 0.052 * 50_000 / 2501;
 
     private static SSLContext usual;
@@ -98,7 +98,7 @@ class ExchangeIT {
         return start("localhost", "--exchange kraken --silence-after 5min " + options);
     }
 
-    /** Waits until the recording matches, and returns the report after comparing it with the replay's. */
+    /// Waits until the recording matches, and returns the report after comparing it with the replay's.
     private JsonObject finish(Running run, String recorded, int exitCode) throws Exception {
         Shell.Said said = run.records(directory.resolve("x.rec"), recorded).stop();
         said.assertSays(exitCode);
@@ -325,7 +325,7 @@ class ExchangeIT {
         }
     }
 
-    /** In an ordinary market, many short cycles pay before fees, and none after them. */
+    /// In an ordinary market, many short cycles pay before fees, and none after them.
     @Test
     void showsWhatASlowerLineCosts() throws Exception {
         try (Running run = kraken("--fee 2%")) {

@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Wherever an answer gives α for one graph, its first α is the same. */
+/// Wherever an answer gives α for one graph, its first α is the same.
 class FirstAlphaLawIT {
 
     private static final Pattern IN_SENTENCE = Pattern.compile("α\\h=\\h(\\d+\\.\\d+)");
 
-    /** The third cell in the only row of a sweep's short answer. */
+    /// The third cell in the only row of a sweep's short answer.
     private static final Pattern IN_TABLE = Pattern.compile("alpha.*\\R +1/1 +\\d+\\D+(\\d+\\.\\d+)");
 
     @TempDir
@@ -85,7 +85,7 @@ class FirstAlphaLawIT {
                 .isCloseTo(alpha, within(0.0051));
     }
 
-    /** A seed server's list, with as many peers of each degree as the metric counts. */
+    /// A seed server's list, with as many peers of each degree as the metric counts.
     private static String peerList(JsonNode peersByDegree) {
         List<String> entries = new ArrayList<>();
         for (Map.Entry<String, JsonNode> degree : peersByDegree.properties()) {
@@ -97,7 +97,7 @@ class FirstAlphaLawIT {
         return String.join(";", entries);
     }
 
-    /** Answers each registration with the list, until the socket is closed. */
+    /// Answers each registration with the list, until the socket is closed.
     private static void serve(ServerSocket seed, String list) {
         while (!seed.isClosed()) {
             try (Socket caller = seed.accept()) {

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("proof")
 class InterruptedDownloadIT {
 
-    /** The user's file is the torrent's file with a further line, so the download replaces it without the help of a peer. */
+    /// The user's file is the torrent's file with a further line, so the download replaces it without the help of a
+    /// peer.
     @Test
     void namesItsCopyBeforeTheProcessEnds(@TempDir Path directory) throws IOException, InterruptedException {
         Shell shell = Shell.in(directory);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The advice of the labs appears exactly when it applies. Observers of live commands can follow a simulation too. */
+/// The advice of the labs appears exactly when it applies. Observers of live commands can follow a simulation too.
 class LabAdviceTest {
 
     private static <C extends Record> AdvisingObserver observer(AlgorithmDefinition<C, ?, ?> algorithm) {
@@ -77,7 +77,7 @@ class LabAdviceTest {
             """.formatted(order, days).replace("DIALECT", dialect));
     }
 
-    /** A scenario file cannot mix orders, so the student's group comes from a second scenario. */
+    /// A scenario file cannot mix orders, so the student's group comes from a second scenario.
     private static List<String> warningsOfStudent(Scenario bots, Scenario student) {
         ImmutableList<Group> groups = ImmutableList.of(
                 bots.groups().get(0), bots.groups().get(1), student.groups().get(2));
@@ -106,7 +106,7 @@ class LabAdviceTest {
         return observer.warnings();
     }
 
-    /** The messages of f22 name no sender, so a member of middle rank sees only unanswered probes, which prove nothing. */
+    /// The messages of f22 name no sender, so a member of middle rank sees only unanswered probes, which prove nothing.
     @ParameterizedTest
     @CsvSource({"f22, 1, 1", "f22, 150, 0", "f22, 300, 1", "f24, 1, 1", "f24, 150, 1", "f24, 300, 1"})
     void warnsOfOppositeOrdersIfMessagesShowThem(String dialect, int days, int warnings) {

@@ -30,18 +30,19 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A small form of each lab reaches its goal on real sockets, with the same types of message as in the simulator. */
+/// A small form of each lab reaches its goal on real sockets, with the same types of message as in the simulator.
 @Tag("proof")
 class LabsInBothHostsIT {
 
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
 
-    /** The times in milliseconds that a lab allows for its joins. If the machine was too busy for one, the test tries the next. */
+    /// The times in milliseconds that a lab allows for its joins. If the machine was too busy for one, the test tries
+    /// the next.
     private static final ImmutableList<Integer> PACES = ImmutableList.of(300, 2_000, 15_000);
 
     private static final ImmutableList<String> UNREADABLE = ImmutableList.of("malformed", "oversize");
 
-    /** A lab, with the observation by which its nodes report that they have done their work. */
+    /// A lab, with the observation by which its nodes report that they have done their work.
     record Lab(String name, String result, String yaml) {
         @Override
         public String toString() {
@@ -140,7 +141,7 @@ class LabsInBothHostsIT {
                         """));
     }
 
-    /** The types of the delivered messages, and the number of results. */
+    /// The types of the delivered messages, and the number of results.
     private static final class Traffic implements TraceSink {
         private final String result;
         private final Set<String> types = new TreeSet<>();
@@ -185,7 +186,7 @@ class LabsInBothHostsIT {
         assertTrue(differences.size() < PACES.size(), differences.toString());
     }
 
-    /** At 1 kbit/s, the file would take more than an hour. */
+    /// At 1 kbit/s, the file would take more than an hour.
     @Test
     void aLiveDownloadIsNotComparedWithTheBandwidths() throws EndpointException {
         ParseResult reading = new ScenarioReader(REGISTRY).read("slow.yaml", """

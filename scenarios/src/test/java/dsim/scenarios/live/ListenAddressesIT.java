@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes tell others an address at which these can reach them. */
+/// Nodes tell others an address at which these can reach them.
 @Tag("proof")
 class ListenAddressesIT {
     @TempDir

@@ -36,14 +36,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/**
- * The law of live messages: in a live run and in its recording, each sent message has one arrow, and the page, the export and {@code
- * --until} agree. The oracle is the metric {@code messages.by-type}, which counts the sends without matching them.
- */
+/// The law of live messages: in a live run and in its recording, each sent message has one arrow, and the page, the
+/// export and `--until` agree. The oracle is the metric `messages.by-type`, which counts the sends without matching
+/// them.
 @Tag("proof")
 class LiveArrowsLawIT {
 
-    /** The types that may arrive although no node has sent them. Dropped bytes are a string. */
+    /// The types that may arrive although no node has sent them. Dropped bytes are a string.
     private static final Map<String, Set<String>> UNSENT_TYPES = Map.of(
             "bitcoin", Set.of("Receiving"),
             "gcd", Set.of("Reply"),
@@ -52,7 +51,7 @@ class LiveArrowsLawIT {
     private static final Pattern EVENT = Pattern.compile("send (\\S+)->(\\S+) (\\w+)(#\\d+)?");
     private static final int INSTANTS = 4;
 
-    /** A message of the export. Only a message that a node has sent has a number. */
+    /// A message of the export. Only a message that a node has sent has a number.
     private record Arrow(
             String from, String to, String type, boolean isNumbered, long sentNanos, List<Long> arrivalNanos) {}
 
@@ -63,7 +62,7 @@ class LiveArrowsLawIT {
         return Labs.ALL.stream().map(Lab::name);
     }
 
-    /** The law holds wherever a run is stopped, so a busy machine only makes the run shorter. */
+    /// The law holds wherever a run is stopped, so a busy machine only makes the run shorter.
     @ParameterizedTest
     @MethodSource("labs")
     void holdsForEveryLab(String lab) throws IOException {
@@ -97,7 +96,7 @@ class LiveArrowsLawIT {
                         .toList());
     }
 
-    /** The client waits for each reply before it calls again, so no message is on its way when a reply arrives. */
+    /// The client waits for each reply before it calls again, so no message is on its way when a reply arrives.
     @Test
     void drawsNoArrowAcrossTheEndOfARound() throws IOException {
         Files.writeString(directory.resolve("lab.yaml"), """
@@ -154,7 +153,7 @@ class LiveArrowsLawIT {
         return arrows;
     }
 
-    /** Stops the replay while a few of the messages are on their way. */
+    /// Stops the replay while a few of the messages are on their way.
     private void assertUntilAgrees(List<Arrow> arrived) {
         for (int i = 0; i < INSTANTS && !arrived.isEmpty(); i++) {
             Arrow chosen = arrived.get(i * arrived.size() / INSTANTS);
@@ -211,7 +210,7 @@ class LiveArrowsLawIT {
         return List.copyOf(arrows.values());
     }
 
-    /** The data of a page are a line of JSON, and then columns of numbers with seven bits in each byte. */
+    /// The data of a page are a line of JSON, and then columns of numbers with seven bits in each byte.
     private Multiset<String> typesOnPage(String page) throws IOException {
         Matcher data = Pattern.compile("text/plain\">([^<]+)").matcher(Files.readString(directory.resolve(page)));
         assertTrue(data.find());

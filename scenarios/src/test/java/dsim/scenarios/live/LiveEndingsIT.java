@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The endings of a live run have the same effect as in the simulator, and its recording keeps them. */
+/// The endings of a live run have the same effect as in the simulator, and its recording keeps them.
 class LiveEndingsIT {
 
-    /** The final check is false throughout the run, because the election is planned for much later. */
+    /// The final check is false throughout the run, because the election is planned for much later.
     private static final String LATE_ELECTION = """
         stop: {at: 2h}
         nodes: {p: {run: bully, count: 3, params: {elect-on-start: false, probe-every: never}}}
@@ -97,7 +97,7 @@ class LiveEndingsIT {
         assertFalse(run.out().contains("may-be-idle"), run.out());
     }
 
-    /** Nobody probes, so nobody replaces the leader. The window is far longer than the run. */
+    /// Nobody probes, so nobody replaces the leader. The window is far longer than the run.
     @Test
     void theLastStateOfAQuiescentRunOutlastsAWindow() throws IOException {
         Files.writeString(directory.resolve("s.yaml"), """
@@ -114,7 +114,7 @@ class LiveEndingsIT {
         }
     }
 
-    /** With the timeout of an hour, a run that waited for its latest end would not finish. */
+    /// With the timeout of an hour, a run that waited for its latest end would not finish.
     @Tag("proof")
     @ParameterizedTest
     @ValueSource(

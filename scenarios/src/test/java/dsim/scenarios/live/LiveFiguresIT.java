@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The figures of a live command show the real members of other programs, and the result of its answer. */
+/// The figures of a live command show the real members of other programs, and the result of its answer.
 class LiveFiguresIT {
 
     private static final String PATIENT = " --answer-within 5min --coordinator-within 10min --probe-after 20min";
@@ -37,7 +37,7 @@ class LiveFiguresIT {
         return Figure.read(directory.resolve(file));
     }
 
-    /** The names of the lanes stand at the left edge. */
+    /// The names of the lanes stand at the left edge.
     private static List<String> lanes(Figure figure) {
         return figure.all("text").stream()
                 .filter(text -> text.getAttribute("text-anchor").equals("end") && Figure.number(text, "x") < 300)

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the servers of the labs print and count when they are started without options. */
+/// What the servers of the labs print and count when they are started without options.
 class LiveServersIT {
 
     @TempDir
@@ -29,7 +29,7 @@ class LiveServersIT {
         return Shell.in(directory).start((command + " --port 0").split(" ", -1));
     }
 
-    /** Sends a text, waits until the server closes the connection, and returns the client's port. */
+    /// Sends a text, waits until the server closes the connection, and returns the client's port.
     private static int tell(Running server, String text) throws IOException {
         try (Socket client = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             client.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A user who begins without the blocks of Bitcoin's main network. Each command is a process with an empty cache. */
+/// A user who begins without the blocks of Bitcoin's main network. Each command is a process with an empty cache.
 class MainBlocksIT {
 
-    /** Written by 0.2.0 for its scenario {@code bitcoin-fetch-lossy}. */
+    /// Written by 0.2.0 for its scenario `bitcoin-fetch-lossy`.
     private static final String RECORD = Path.of("src/test/resources/releases/0.2.0/files/bitcoin-fetch-lossy")
             .toAbsolutePath()
             .toString();

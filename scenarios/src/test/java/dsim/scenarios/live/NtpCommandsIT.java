@@ -37,7 +37,7 @@ class NtpCommandsIT {
         return Shell.in(directory).run(line.split(" ", -1));
     }
 
-    /** An offset of 20 years puts the server after the wrap-around of NTP's seconds. */
+    /// An offset of 20 years puts the server after the wrap-around of NTP's seconds.
     @Test
     void measureTheOffsetOfAServerAndReplayIt() {
         try (Running server =
@@ -56,7 +56,8 @@ class NtpCommandsIT {
         run("replay ntp.rec").assertSays(ExitCode.OK, "identical");
     }
 
-    /** The answer is laid out by RFC 5905, section 7.4: leap indicator 3, version 4, mode 4, stratum 0, and the code as the reference. */
+    /// The answer is laid out by RFC 5905, section 7.4: leap indicator 3, version 4, mode 4, stratum 0, and the code as
+    /// the reference.
     @ParameterizedTest
     @CsvSource({"RATE, --tries 4", "DENY, --every 15s"})
     void stopAtAKissOfDeath(String code, String options) throws IOException {
@@ -97,7 +98,7 @@ class NtpCommandsIT {
         }
     }
 
-    /** Only NTP limits {@code --every}, so the error shows the dialect. The invalid port ensures that nothing is ever sent. */
+    /// Only NTP limits `--every`, so the error shows the dialect. The invalid port ensures that nothing is ever sent.
     @ParameterizedTest
     @CsvSource({
         "127.0.0.1:123, 15s",
@@ -114,7 +115,7 @@ class NtpCommandsIT {
         assertTrue(said.complaints().contains(complaint), said.err());
     }
 
-    /** On a symmetric link, Cristian's estimate is exact. */
+    /// On a symmetric link, Cristian's estimate is exact.
     @Test
     void simulateTheSameDialect() throws IOException {
         Files.writeString(directory.resolve("ntp.yaml"), """

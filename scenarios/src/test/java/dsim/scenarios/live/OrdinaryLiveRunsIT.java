@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Live commands exit with 0 after ordinary work. The tests of the other protocols show this for their own commands. */
+/// Live commands exit with 0 after ordinary work. The tests of the other protocols show this for their own commands.
 class OrdinaryLiveRunsIT {
 
     private static final String PATIENT = " --answer-within " + Running.PATIENCE;

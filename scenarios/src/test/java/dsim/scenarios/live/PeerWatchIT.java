@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** A client sends a line to a port, and the operating system decides what it reaches. */
+/// A client sends a line to a port, and the operating system decides what it reaches.
 class PeerWatchIT {
 
     private record Knowing(Address peer) implements AdvisingObserver {
@@ -37,7 +37,7 @@ class PeerWatchIT {
         }
     }
 
-    /** The run also has a server with a client of its own, which must count neither as a peer nor as a caller. */
+    /// The run also has a server with a client of its own, which must count neither as a peer nor as a caller.
     private static LiveRun open(int port) throws EndpointException {
         return LiveRuns.open("""
             stop: {at: 5min}

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code live run} does not pass by leaving out a fault. These ring nodes never notice that their leader has crashed. */
+/// `live run` does not pass by leaving out a fault. These ring nodes never notice that their leader has crashed.
 class PlannedByDefaultIT {
 
     @ParameterizedTest

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The live commands of the README explain themselves. */
+/// The live commands of the README explain themselves.
 class ReadmeStepsIT {
 
     @TempDir
@@ -40,7 +40,7 @@ class ReadmeStepsIT {
         }
     }
 
-    /** Only the port differs from the README. */
+    /// Only the port differs from the README.
     @ParameterizedTest
     @Tag("proof")
     @CsvSource({"pricefeed, detector finds", "bitcoin, high-hash"})
@@ -70,7 +70,7 @@ class ReadmeStepsIT {
         Shell.in(directory).run("replay", "large.rec").assertSays(ExitCode.OK, "identical");
     }
 
-    /** No event follows the broadcast, so its row must not wait for one. */
+    /// No event follows the broadcast, so its row must not wait for one.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

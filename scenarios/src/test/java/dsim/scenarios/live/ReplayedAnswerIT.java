@@ -24,17 +24,17 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The replay of every live command has each JSON field of the live report, with the same value. */
+/// The replay of every live command has each JSON field of the live report, with the same value.
 class ReplayedAnswerIT {
 
-    /** These fields describe the command that has printed the report, and not the run. */
+    /// These fields describe the command that has printed the report, and not the run.
     private static final ImmutableList<String> OF_COMMAND =
             ImmutableList.of("title", "world", "wallMillis", "record", "next");
 
     @TempDir
     private Path directory = Path.of("");
 
-    /** The clock runs, so that a time which the replay measures again differs from the live time. */
+    /// The clock runs, so that a time which the replay measures again differs from the live time.
     private Shell shell() {
         return Shell.in(directory).with(Ticker.systemTicker());
     }

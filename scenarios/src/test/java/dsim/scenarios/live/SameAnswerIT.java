@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** With the same input, the labs on arbitrage and on the GCD give the same answer in the simulator, live and in a replay. */
+/// With the same input, the labs on arbitrage and on the GCD give the same answer in the simulator, live and in a
+/// replay.
 class SameAnswerIT {
 
     @TempDir
@@ -81,7 +82,7 @@ class SameAnswerIT {
         }
     }
 
-    /** The rest of a greeting is the client's address. */
+    /// The rest of a greeting is the client's address.
     private static List<String> greetings(JsonNode report) {
         return report.get("members")
                 .valueStream()

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The oracle of each exported scenario is the live run that it models. */
+/// The oracle of each exported scenario is the live run that it models.
 @Tag("proof")
 class ScenarioExportIT {
 
@@ -45,7 +45,7 @@ class ScenarioExportIT {
         return JsonMapper.shared().readTree(dsim(line + " --json").out());
     }
 
-    /** What a pattern captures in a text, without immediate repetitions. */
+    /// What a pattern captures in a text, without immediate repetitions.
     private static List<String> found(String pattern, String text) {
         List<String> all = new ArrayList<>();
         Pattern.compile(pattern)
@@ -60,7 +60,7 @@ class ScenarioExportIT {
         return all;
     }
 
-    /** A follower waits for --answer-within before it probes, so this timeout cannot be minutes. */
+    /// A follower waits for --answer-within before it probes, so this timeout cannot be minutes.
     @Test
     void modelsAGroupWhoseLeaderIsKilled() throws IOException {
         try (Running gcd = start("serve gcd --port 0")) {
@@ -122,7 +122,7 @@ class ScenarioExportIT {
         dsim("export mine.yaml --format scenario").assertSays(2, "not a record");
     }
 
-    /** The feed is a bare socket. */
+    /// The feed is a bare socket.
     @Test
     void takesNoWaitForAPublicationAsALatency() throws IOException {
         try (DatagramSocket feed = new DatagramSocket(0, InetAddress.getLoopbackAddress());
@@ -147,7 +147,7 @@ class ScenarioExportIT {
         dsim("export feed.rec --format scenario").assertSays(0, "network: {preset: lan}");
     }
 
-    /** The leader is a Python program that answers ELECTION and ignores PROBE, as the course's node does. */
+    /// The leader is a Python program that answers ELECTION and ignores PROBE, as the course's node does.
     @Test
     void keepsALeaderThatIgnoresProbes() throws IOException {
         try (Running gcd = start("serve gcd --port 0 --dialect f19");

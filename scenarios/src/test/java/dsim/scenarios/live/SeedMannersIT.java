@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** How a seed treats its tracker and its callers, as seen on their sockets. */
+/// How a seed treats its tracker and its callers, as seen on their sockets.
 class SeedMannersIT {
 
     private static final InetAddress HOME = InetAddress.getLoopbackAddress();
@@ -69,7 +69,7 @@ class SeedMannersIT {
         Shell.in(directory).run("replay", "x.rec").assertSays(ExitCode.OK, "identical");
     }
 
-    /** Message Stream Encryption begins with 96 to 608 bytes that look random. */
+    /// Message Stream Encryption begins with 96 to 608 bytes that look random.
     @ParameterizedTest
     @CsvSource({"95, true", "96, false", "608, false", "609, true"})
     void declinesOnlyAnEncryptedHandshakeQuietly(int size, boolean isReported) throws IOException {

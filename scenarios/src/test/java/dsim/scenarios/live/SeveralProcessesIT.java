@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A group of real processes survives the death and the return of its leader and of a follower. */
+/// A group of real processes survives the death and the return of its leader and of a follower.
 @Tag("proof")
 class SeveralProcessesIT {
 
@@ -80,7 +80,7 @@ class SeveralProcessesIT {
         }
     }
 
-    /** The node {@code c} never times out, so it only votes. With it, any other node has a majority. */
+    /// The node `c` never times out, so it only votes. With it, any other node has a majority.
     @Test
     void keepTheLogOfRaft() throws Exception {
         Files.writeString(directory.resolve("raft.yaml"), """

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** A live command that fails says why, and gives only advice that can help. */
+/// A live command that fails says why, and gives only advice that can help.
 class TrueCausesIT {
 
     @TempDir
@@ -47,7 +47,7 @@ class TrueCausesIT {
         return server;
     }
 
-    /** Runs a command in a process that asks no name server. */
+    /// Runs a command in a process that asks no name server.
     private int exitCodeWithHosts(String hosts, String line) throws IOException, InterruptedException {
         try (Program client =
                 Program.withHosts(Files.writeString(directory.resolve("hosts"), hosts), line.split(" ", -1))) {

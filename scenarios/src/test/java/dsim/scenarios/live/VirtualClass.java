@@ -25,7 +25,8 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Supplier;
 
-/** Three processes of an election in virtual time. Each has its own options, and loses everything when it is started again. */
+/// Three processes of an election in virtual time. Each has its own options, and loses everything when it is started
+/// again.
 final class VirtualClass {
 
     private record Task(Duration at, long number, Runnable work) {}
@@ -38,13 +39,13 @@ final class VirtualClass {
     private Duration now = Duration.ofSeconds(1);
     private long scheduled;
 
-    /** The number of ELECTION, OK and COORDINATOR messages so far. */
+    /// The number of ELECTION, OK and COORDINATOR messages so far.
     long electionMessages;
 
-    /** The number of warnings about an order so far, including the warnings that were taken back. */
+    /// The number of warnings about an order so far, including the warnings that were taken back.
     long warnings;
 
-    /** The delays of the next message's copies, in milliseconds. A lost message has no copy. */
+    /// The delays of the next message's copies, in milliseconds. A lost message has no copy.
     Supplier<int[]> delays = () -> new int[] {3};
 
     VirtualClass(String algorithm, String params) {
@@ -52,7 +53,7 @@ final class VirtualClass {
         this.params = params;
     }
 
-    /** Starts a process in place of the node's earlier process. An old process behaves like release 0.14.0. */
+    /// Starts a process in place of the node's earlier process. An old process behaves like release 0.14.0.
     @SuppressWarnings("unchecked") // the actors get only each other's messages
     void start(int node, String order, boolean isOld) {
         String yaml = "{stop: {at: 1h}, nodes: {p: {run: %s, count: 3, params: {%s, order: %s}}}}"
@@ -83,12 +84,12 @@ final class VirtualClass {
         now = end;
     }
 
-    /** Whom p1, p2 and p3 take for the leader; 0 for nobody. */
+    /// Whom p1, p2 and p3 take for the leader; 0 for nobody.
     List<Long> leaders() {
         return List.of(member(1).leader, member(2).leader, member(3).leader);
     }
 
-    /** The nodes of whose order a node warns, once for each warning. */
+    /// The nodes of whose order a node warns, once for each warning.
     List<String> blamedBy(int node) {
         return member(node).blamed.stream().sorted().toList();
     }

@@ -18,7 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import javax.net.ServerSocketFactory;
 
-/** The server's side of RFC 6455 on loopback, without Netty. The test's own thread conducts the conversation. */
+/// The server's side of RFC 6455 on loopback, without Netty. The test's own thread conducts the conversation.
 final class WebSocketServer implements AutoCloseable {
 
     static final int TEXT = 1;
@@ -40,7 +40,7 @@ final class WebSocketServer implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** Waits for a client and its HTTP request. */
+    /// Waits for a client and its HTTP request.
     Client accept() throws IOException {
         Socket socket = listener.accept();
         sockets.add(socket);
@@ -75,7 +75,7 @@ final class WebSocketServer implements AutoCloseable {
             return this;
         }
 
-        /** Sends a message in fragments of 7 bytes. Single quotes become double quotes. */
+        /// Sends a message in fragments of 7 bytes. Single quotes become double quotes.
         void send(String json) throws IOException {
             byte[] bytes = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
             for (int at = 0; at < bytes.length; at += 7) {
@@ -93,7 +93,7 @@ final class WebSocketServer implements AutoCloseable {
             socket.getOutputStream().write(Bytes.concat(new byte[] {(byte) first, (byte) payload.length}, payload));
         }
 
-        /** Waits for a frame of a type, and answers the pings before it. */
+        /// Waits for a frame of a type, and answers the pings before it.
         String receive(int wanted) throws IOException {
             while (true) {
                 int opcode = in.readUnsignedByte() & 15;

@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A live run with the scenario's network agrees with the simulation, and with its replay. */
+/// A live run with the scenario's network agrees with the simulation, and with its replay.
 class WithNetworkIT {
 
-    /** If no message arrives, the messages of this election do not depend on how fast the machine is. */
+    /// If no message arrives, the messages of this election do not depend on how fast the machine is.
     private static final String ELECTION = """
     stop: {when: quiescent}
     network: {latency: 2ms}
@@ -45,7 +45,7 @@ class WithNetworkIT {
         return JsonMapper.shared().readTree(said.out());
     }
 
-    /** Runs a scenario live, and checks that its recording replays with the same results. */
+    /// Runs a scenario live, and checks that its recording replays with the same results.
     private JsonNode live(String scenario, String options) throws IOException {
         Files.writeString(directory.resolve("s.yaml"), scenario);
         JsonNode live = json("live run s.yaml --record s.rec " + options);
@@ -73,7 +73,8 @@ class WithNetworkIT {
         }
     }
 
-    /** The crash is written to last far longer than the run, so the calm can begin only with the restart. The nodes then need an election. */
+    /// The crash is written to last far longer than the run, so the calm can begin only with the restart. The nodes
+    /// then need an election.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         p            | ''
@@ -205,7 +206,7 @@ class WithNetworkIT {
         assertTrue(live.required("realNanos").asLong() >= 300e6);
     }
 
-    /** Without a plan, the host does not watch for quiescence. So it cannot know that the nodes had more to do. */
+    /// Without a plan, the host does not watch for quiescence. So it cannot know that the nodes had more to do.
     @Test
     void doesNotBlameTheEndOfARunThatWasNotWatchedForQuiescence() throws IOException {
         JsonNode live = live("""

@@ -18,7 +18,7 @@ class SeedRangeTest {
         assertEquals(new SeedRange(Seed.of(first), size), SeedRange.parse(text));
     }
 
-    /** 2⁶³ − 1 and 2⁶³ are neighbours, because a seed has no sign. */
+    /// 2⁶³ − 1 and 2⁶³ are neighbours, because a seed has no sign.
     @Test
     void listsItsSeedsAcrossTheLargestSignedNumber() {
         assertEquals(

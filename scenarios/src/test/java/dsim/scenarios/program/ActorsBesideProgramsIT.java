@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stored runs in which actors meet programs still replay. */
+/// Stored runs in which actors meet programs still replay.
 class ActorsBesideProgramsIT {
 
-    /** Release 0.10.0 has computed this digest. */
+    /// Release 0.10.0 has computed this digest.
     private static final String DIGEST = "2c1c1aa7e27367bad634e87a2c535f7f";
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class BehaviourTest {
 
-    /** Fails if a behaviour names an edition that does not exist yet, or that is not yet the default. */
+    /// Fails if a behaviour names an edition that does not exist yet, or that is not yet the default.
     @Test
     void theDefaultEditionHasEveryBehaviour() {
         int edition = ProgramFormat.KEYS.all().stream()
@@ -27,7 +27,7 @@ class BehaviourTest {
         assertThat(Behaviour.values()).allMatch(behaviour -> behaviour.isIn(edition));
     }
 
-    /** No compiler checks these names, and a misspelt behaviour would be off in every edition. */
+    /// No compiler checks these names, and a misspelt behaviour would be off in every edition.
     @Test
     void pythonAsksOnlyForBehavioursOfTheTable() throws IOException {
         Pattern question = Pattern.compile("edition\\.has\\(\"(.*?)\"\\)");

@@ -30,11 +30,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code --debug}. The oracle is the run without it. */
+/// `--debug`. The oracle is the run without it.
 @Tag("proof")
 class DebuggerIT {
 
-    /** It shows what a debugger could disturb: hashes, the clock, and when a socket is closed. */
+    /// It shows what a debugger could disturb: hashes, the clock, and when a socket is closed.
     private static final String WORKERS = """
             class Thing:
                 def __repr__(self):
@@ -103,7 +103,8 @@ class DebuggerIT {
         replayed.assertSays(0, "(Pdb)", "identical");
     }
 
-    /** Attaches to the next start of the node, and returns a local variable at a breakpoint. Then it leaves the run to itself. */
+    /// Attaches to the next start of the node, and returns a local variable at a breakpoint. Then it leaves the run to
+    /// itself.
     private static String roundAtBreakpoint(BufferedReader err) throws Exception {
         String line = err.readLine();
         while (!line.contains("127.0.0.1:")) {

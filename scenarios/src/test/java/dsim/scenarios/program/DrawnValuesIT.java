@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The seed draws the date of the clocks, and the numbers of a command line. */
+/// The seed draws the date of the clocks, and the numbers of a command line.
 class DrawnValuesIT {
 
     private PythonLab lab;

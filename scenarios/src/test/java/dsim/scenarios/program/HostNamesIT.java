@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Names with several addresses, and IPv6. */
+/// Names with several addresses, and IPv6.
 @Tag("proof")
 class HostNamesIT {
     @TempDir
@@ -94,7 +94,7 @@ class HostNamesIT {
         }
     }
 
-    /** Services of Docker may have such names. */
+    /// Services of Docker may have such names.
     @Test
     void ofTrackersMayHaveAnUnderscore() throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 bt_tracker\n");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Beside dsim's member 300/1000001, a program may print one number of each identity. */
+/// Beside dsim's member 300/1000001, a program may print one number of each identity.
 class LeaderByNumberIT {
 
     @TempDir

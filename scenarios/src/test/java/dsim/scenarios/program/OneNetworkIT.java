@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Timeouts, slow writes, buffers of datagrams and socket options. The expected values are those of Linux 7.3. */
+/// Timeouts, slow writes, buffers of datagrams and socket options. The expected values are those of Linux 7.3.
 @Tag("proof")
 class OneNetworkIT {
 

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A run warns exactly if a node misses what another node has written. Two nodes run the same program, one after the other. */
+/// A run warns exactly if a node misses what another node has written. Two nodes run the same program, one after the
+/// other.
 class PrivateFilesIT {
 
     @TempDir

@@ -17,13 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
-/** Runs programs in a directory, and gives tests their lines as values. */
+/// Runs programs in a directory, and gives tests their lines as values.
 public record ProgramLab(Path directory) {
 
-    /** The result of a run, with the printed lines and uncaught exceptions, and the time of each in seconds. */
+    /// The result of a run, with the printed lines and uncaught exceptions, and the time of each in seconds.
     public record Ran(RunResult result, List<String> lines, List<Double> seconds) {}
 
-    /** Writes a file. A Python file skips the test on a machine without Python. */
+    /// Writes a file. A Python file skips the test on a machine without Python.
     public ProgramLab with(String file, String text) throws IOException {
         try {
             if (file.endsWith(".py")) {
@@ -40,7 +40,7 @@ public record ProgramLab(Path directory) {
         return read(yaml).orThrow();
     }
 
-    /** Reads a scenario that lasts 30 s. */
+    /// Reads a scenario that lasts 30 s.
     public ParseResult read(String yaml) throws IOException {
         Files.writeString(directory.resolve("s.yaml"), "stop: {at: 30s}\n" + yaml);
         return new ScenarioReader(AlgorithmRegistry.ofClassPath())

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A command line that was written for a shell gets a warning at its place. */
+/// A command line that was written for a shell gets a warning at its place.
 class ShellSyntaxTest {
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run shows of a program that has no checks. */
+/// What a run shows of a program that has no checks.
 @Tag("proof")
 class ShortReportIT {
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A program learns that its peer has lost power only if it sends data or keep-alive probes. */
+/// A program learns that its peer has lost power only if it sends data or keep-alive probes.
 class SilentPeersIT {
 
     private final PythonLab lab;
@@ -59,7 +59,7 @@ class SilentPeersIT {
                 """.replace("ACTION", action));
     }
 
-    /** As on Linux, keep-alive gives up at the last answer + TCP_KEEPIDLE + TCP_KEEPCNT * TCP_KEEPINTVL. */
+    /// As on Linux, keep-alive gives up at the last answer + TCP_KEEPIDLE + TCP_KEEPCNT * TCP_KEEPINTVL.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             keep(2, 1, 3)                      | power-loss: s              | TimeoutError at 9 s

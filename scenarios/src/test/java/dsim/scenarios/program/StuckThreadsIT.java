@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Deadlocks and starved pools. Each case is a node of one run, named by its case. */
+/// Deadlocks and starved pools. Each case is a node of one run, named by its case.
 @Tag("proof")
 class StuckThreadsIT {
 
@@ -218,7 +218,7 @@ class StuckThreadsIT {
                 .assertSays(1, "20.000 s relapse raised a deadlock", "0.100 s reentrant raised", "0.100 s old raised");
     }
 
-    /** The program breaks a cycle every 3 s, so the run ends inside one. */
+    /// The program breaks a cycle every 3 s, so the run ends inside one.
     @ParameterizedTest
     @CsvSource({"99, 0", "1, 1"})
     void excusesAJavaCycleOnlyWhileTheProgramKeepsRecovering(int recoveries, int exitCode) throws IOException {

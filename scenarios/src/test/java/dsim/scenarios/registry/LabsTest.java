@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The labs are declared apart from each other, and must still fit together. */
+/// The labs are declared apart from each other, and must still fit together.
 class LabsTest {
 
     @Test

@@ -16,7 +16,8 @@ class RecordingFileTest {
     private static final Path MARKET =
             Path.of("src/test/resources/releases/0.12.0/recordings/live-arbitrage-kraken.rec");
 
-    /** A full model ends the replay in this way. The recording has a step at 1.994 s, and its only cycle begins at 2.230 s. */
+    /// A full model ends the replay in this way. The recording has a step at 1.994 s, and its only cycle begins at
+    /// 2.230 s.
     @Test
     void aReplayThatEndsEarlyCountsNothingLater() throws Exception {
         RecordingFile file = RecordingFile.open(Shell.in(Path.of("")).console(), MARKET, new Consent(false));

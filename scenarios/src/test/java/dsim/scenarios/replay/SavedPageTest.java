@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** The page of a simulated run is a saved run. The oracle is the folder of the same run. */
+/// The page of a simulated run is a saved run. The oracle is the folder of the same run.
 class SavedPageTest {
 
     private static final String RUN = "run ring --ids 5,9,3 --seed 7";
@@ -43,7 +43,7 @@ class SavedPageTest {
         return new Commands(directory);
     }
 
-    /** Saves a run as {@code folder} and as {@code page.html}, and returns its digest. */
+    /// Saves a run as `folder` and as `page.html`, and returns its digest.
     private String save() {
         return dsim().digest(RUN + " --out folder --html page.html");
     }
@@ -60,7 +60,7 @@ class SavedPageTest {
         return RECORD.matcher(read(page)).results().findFirst().orElseThrow();
     }
 
-    /** Writes a copy of {@code page.html} with another record. */
+    /// Writes a copy of `page.html` with another record.
     private void writeWithRecord(String page, String record) throws IOException {
         String content = Base64.getEncoder().encodeToString(record.getBytes(StandardCharsets.UTF_8));
         write(page, read("page.html").replace(recordIn("page.html").group(1), content));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The record has 10,002 events, one in each nanosecond, and a checkpoint after every fourth event. */
+/// The record has 10,002 events, one in each nanosecond, and a checkpoint after every fourth event.
 class VerifiedPrefixTest {
 
     private static final int EVENTS = 10_002;

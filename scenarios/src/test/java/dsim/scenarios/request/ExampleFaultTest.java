@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The playground offers this example in its field for a new fault. */
+/// The playground offers this example in its field for a new fault.
 class ExampleFaultTest {
 
     static ImmutableList<String> labs() {

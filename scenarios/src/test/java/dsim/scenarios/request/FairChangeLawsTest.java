@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** A change alters only what the user has asked for, and is compared fairly. The oracles are event logs and separate runs. */
+/// A change alters only what the user has asked for, and is compared fairly. The oracles are event logs and separate
+/// runs.
 class FairChangeLawsTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -99,7 +100,7 @@ class FairChangeLawsTest {
 
     // ---- the unchanged side is not cut
 
-    /** The unchanged side is the saved run, or else the saved scenario up to a later end. */
+    /// The unchanged side is the saved run, or else the saved scenario up to a later end.
     private void assertNotCut(String hard, String easier) {
         String folder = "saved" + Integer.toHexString(hard.hashCode());
         JsonNode saved = dsim().json("run " + hard + " --out " + folder);
@@ -207,7 +208,7 @@ class FairChangeLawsTest {
 
     // ---- an offered command does what was asked
 
-    /** Splits a command into words, as a shell does. */
+    /// Splits a command into words, as a shell does.
     private JsonNode pasted(String command) {
         String[] words = Pattern.compile("'([^']*)'|\\S+")
                 .matcher(command + " --json")

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** A lab that passes live on loopback does not fail as its unchanged model. */
+/// A lab that passes live on loopback does not fail as its unchanged model.
 @Tag("proof")
 class LiveModelIT {
 
@@ -24,7 +24,7 @@ class LiveModelIT {
         return new Commands(directory);
     }
 
-    /** Each live run lasts for the given time. A busy machine may change its verdict, but never the law. */
+    /// Each live run lasts for the given time. A busy machine may change its verdict, but never the law.
     @ParameterizedTest
     @CsvSource({
         "uppercase, --as-planned --for 1s", "gcd, --as-planned=false --for 1s", "bully, --as-planned=false --for 7s",

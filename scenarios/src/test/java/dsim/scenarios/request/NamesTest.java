@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the meaning of names, and the commands that errors offer. The oracle is the command that spells everything out. */
+/// Tests the meaning of names, and the commands that errors offer. The oracle is the command that spells everything
+/// out.
 class NamesTest {
 
     @TempDir

@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scenario that a record gives to a further command. */
+/// The scenario that a record gives to a further command.
 class RecordSourceTest {
 
     private static final String SCENARIO = "{stop: {at: 2s}, nodes: {p: {run: bully, count: 2}}}";
@@ -62,7 +62,7 @@ class RecordSourceTest {
         return open(directory, "old");
     }
 
-    /** Copies a record of a release, and changes its text. The copy has a valid hash. */
+    /// Copies a record of a release, and changes its text. The copy has a valid hash.
     private RecordSource rewritten(String record, UnaryOperator<String> change) throws IOException {
         String text = change.apply(Files.readString(RELEASES.resolve(record).resolve("run.json")));
         String hash = Hashing.sha256()
@@ -102,7 +102,7 @@ class RecordSourceTest {
         assertThat(record.todaysDefaults()).isEmpty();
     }
 
-    /** The user of 0.17.0 wrote neither an edition nor a hash, and got the edition 7. */
+    /// The user of 0.17.0 wrote neither an edition nor a hash, and got the edition 7.
     @Test
     void keepsTheEditionOfAnEarlierReleaseUnlessACommandAsksForTodaysDefaults() throws IOException {
         RecordSource record = released("dead-peer");
@@ -136,7 +136,7 @@ class RecordSourceTest {
         assertThrows(UsageException.class, () -> open(directory, "saved").yaml());
     }
 
-    /** The record has 18 nodes and stores no original. The lab of 0.12.0 had 16 nodes, and no {@code recheck} yet. */
+    /// The record has 18 nodes and stores no original. The lab of 0.12.0 had 16 nodes, and no `recheck` yet.
     @Test
     void findsItsOriginalAmongTheScenariosOfItsRelease() throws IOException {
         RecordSource record = rewritten("0.12.0/files/chord-larger", text -> text);
@@ -149,7 +149,7 @@ class RecordSourceTest {
         assertEquals(Optional.empty(), original.text("stop", "recheck"));
     }
 
-    /** Both groups ran in the edition 7: one by the default of 0.22.0, and the other by {@code --set}. */
+    /// Both groups ran in the edition 7: one by the default of 0.22.0, and the other by `--set`.
     @Test
     void addsItsEditionToTheOriginalOnlyWhereTheUserWroteNone() throws IOException {
         Files.copy(RELEASES.resolve("0.22.0/files/exchange.py"), directory.resolve("exchange.py"));
@@ -168,7 +168,7 @@ class RecordSourceTest {
         assertEquals(Optional.of("6"), nodes.text("b", "edition"));
     }
 
-    /** The definition would give the latencies too, but it also spells out every default, such as {@code ties}. */
+    /// The definition would give the latencies too, but it also spells out every default, such as `ties`.
     @Test
     void completesTheWrittenScenarioWithTheLatenciesOfAFileThatIsGone() throws IOException {
         RecordSource record = rewritten(
@@ -183,7 +183,7 @@ class RecordSourceTest {
         assertEquals(Optional.empty(), scenario.text("ties"));
     }
 
-    /** In 0.10.0, a client counted the handshake as a part of the round trip. */
+    /// In 0.10.0, a client counted the handshake as a part of the round trip.
     @Test
     void completesTheWrittenScenarioWithTheBehaviourOfItsRelease() throws IOException {
         RecordSource record = rewritten("0.10.0/files/cristian-lab", text -> text);
@@ -198,7 +198,7 @@ class RecordSourceTest {
         assertEquals(Optional.empty(), scenario.text("ties"));
     }
 
-    /** The device stands for a pipe. */
+    /// The device stands for a pipe.
     @Test
     void readsOnlyRegularFilesForItsSavedOptions() throws IOException {
         RecordSource record = saved("--nodes 3");

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The models of stored recordings, which were made on loopback. */
+/// The models of stored recordings, which were made on loopback.
 class RecordedModelTest {
 
     private static final Path RESOURCES = Path.of("src/test/resources");
@@ -28,7 +28,7 @@ class RecordedModelTest {
         return new Commands(directory);
     }
 
-    /** The students answer on their callers' connections, seconds after their own last message to the same peer. */
+    /// The students answer on their callers' connections, seconds after their own last message to the same peer.
     @Test
     void aPauseBetweenMessagesIsNoLatency() throws IOException {
         Files.copy(RESOURCES.resolve("recordings/gcd-birthday-election.rec"), directory.resolve("live.rec"));

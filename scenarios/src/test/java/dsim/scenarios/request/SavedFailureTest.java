@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.ObjectMapper;
 
-/** Looking into a saved run. In this seed, a lost probe causes a failure. The oracle is the event log. */
+/// Looking into a saved run. In this seed, a lost probe causes a failure. The oracle is the event log.
 class SavedFailureTest {
 
     private static final String FAILING = "run bully-leader-crash --seed 10152 --out saved --log json";
@@ -92,7 +92,7 @@ class SavedFailureTest {
                         ExitCode.DIVERGED, "(calm); B:", "(rough)", "45.000 s and 89.000 s", "faults[2]", "stop.at");
     }
 
-    /** Release 0.12.0 waited in vain for the restarted seeds to remove a peer that they no longer listed. */
+    /// Release 0.12.0 waited in vain for the restarted seeds to remove a peer that they no longer listed.
     @Test
     void aRunThatHasWaitedForACorrectedCheckKeepsItsEvents() throws IOException {
         Path record =

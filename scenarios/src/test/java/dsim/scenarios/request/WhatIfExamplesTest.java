@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Ordinary changes with their right results. The oracle is a command that spells the intended scenario out. */
+/// Ordinary changes with their right results. The oracle is a command that spells the intended scenario out.
 class WhatIfExamplesTest {
 
     private static final Path RESOURCES = Path.of("src/test/resources");
@@ -162,7 +162,7 @@ class WhatIfExamplesTest {
         assertEquals(dsim().digest("run " + first + " " + second), dsim().digest("run saved " + second));
     }
 
-    /** Writes a scenario whose network reads its latencies from a file, and returns that file. */
+    /// Writes a scenario whose network reads its latencies from a file, and returns that file.
     private Path writeVote(String network) throws IOException {
         String measured = network.replace("#", "{dist: empirical, file: delays.csv}");
         Files.writeString(
@@ -171,7 +171,7 @@ class WhatIfExamplesTest {
         return Files.writeString(directory.resolve("delays.csv"), DELAYS);
     }
 
-    /** The lab lasts 150 s after its last added fault. The record has an added fault that ends at 8 s. */
+    /// The lab lasts 150 s after its last added fault. The record has an added fault that ends at 8 s.
     @Test
     void aMigratedRecordIsLengthenedOnlyOnce() throws IOException {
         copy("changed-records/gossip-0.12.0.json", "run.json");
@@ -199,7 +199,7 @@ class WhatIfExamplesTest {
         assertNotEquals(recorded, dsim().digest("run " + command));
     }
 
-    /** The recorded cycle gains about 6 %, so it pays at the recorded fee, but not at a fee of 5 % for each trade. */
+    /// The recorded cycle gains about 6 %, so it pays at the recorded fee, but not at a fee of 5 % for each trade.
     @ParameterizedTest
     @CsvSource({"live.rec, --latency 150ms, 0", "model, --latency 150ms, 0", "live.rec, '', 1"})
     void twoNetworksAreComparedAtTheSameFee(String source, String network, int opportunities) throws IOException {

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** The laws of changing a saved run. The oracle is always a whole command that needs no saved run. */
+/// The laws of changing a saved run. The oracle is always a whole command that needs no saved run.
 class WhatIfLawsTest {
 
     private static final String VOTE = """
@@ -93,7 +93,8 @@ class WhatIfLawsTest {
         assertSameRun(whole, new Commands(directory.resolve("saved")).json("run . " + second), "elsewhere");
     }
 
-    /** Each lab becomes a user's file. All five options are split into two steps, in an order that is drawn for the lab. */
+    /// Each lab becomes a user's file. All five options are split into two steps, in an order that is drawn for the
+    /// lab.
     @Tag("proof")
     @ParameterizedTest
     @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
@@ -115,7 +116,7 @@ class WhatIfLawsTest {
         assertSameRun(whole, dsim().json("run saved " + String.join(" ", options.subList(3, 5))), options.toString());
     }
 
-    /** An election in a ring costs the same messages on any network, so the slower election must not be cut off. */
+    /// An election in a ring costs the same messages on any network, so the slower election must not be cut off.
     @Test
     void aRunThatFinishesSoonerIsComparedWithTheWholeSavedRun() {
         dsim().run("run ring-process-five-starts --latency 100ms --out saved");
@@ -137,7 +138,7 @@ class WhatIfLawsTest {
         dsim().run("run saved --partition student5@60s").assertSays(ExitCode.USAGE);
     }
 
-    /** On this network, the lab postpones its own crash by ten round trips of two further seconds. */
+    /// On this network, the lab postpones its own crash by ten round trips of two further seconds.
     @ParameterizedTest
     @CsvSource({
         "faults[0].at=30s, 30",
@@ -157,7 +158,8 @@ class WhatIfLawsTest {
                 request.read().orThrow().faults().entries().getFirst().at());
     }
 
-    /** Under loss, false alarms make the count grow with time. An outage of a microsecond between two messages changes nothing. */
+    /// Under loss, false alarms make the count grow with time. An outage of a microsecond between two messages changes
+    /// nothing.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -208,7 +210,7 @@ class WhatIfLawsTest {
         assertNotEquals(changed.at("/comparison/1/now"), changed.at("/comparison/1/saved"));
     }
 
-    /** A run of this size keeps checkpoints for only some of its events. */
+    /// A run of this size keeps checkpoints for only some of its events.
     @Test
     void aLargeRunPartsAtItsAddedFault() {
         dsim().run("run bully-leader-crash --nodes 40 --out saved");
@@ -255,7 +257,7 @@ class WhatIfLawsTest {
         assertNotEquals(unchanged.get("verdict"), changed.get("verdict"));
     }
 
-    /** The playground takes its unchanged run from this method. */
+    /// The playground takes its unchanged run from this method.
     @ParameterizedTest
     @CsvSource({
         "election-under-loss, 20, ''",

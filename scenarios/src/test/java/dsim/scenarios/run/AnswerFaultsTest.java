@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A fault names an answer over TCP by its nodes, although each connection of a client has another port. */
+/// A fault names an answer over TCP by its nodes, although each connection of a client has another port.
 class AnswerFaultsTest {
 
     @TempDir

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An idle node changes no event of the others, in the shipped scenarios with connections. */
+/// An idle node changes no event of the others, in the shipped scenarios with connections.
 @Tag("proof")
 class BystanderIT {
 
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
 
-    /** Scenarios with more nodes take long, and add no protocol. */
+    /// Scenarios with more nodes take long, and add no protocol.
     private static final int NODES_MAX = 60;
 
     static List<String> withConnections() {

@@ -28,10 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A check, a metric or a history receives only the kinds of events that it declares. The law: a run has the same report if each of them
- * receives every event instead.
- */
+/// A check, a metric or a history receives only the kinds of events that it declares. The law: a run has the same
+/// report if each of them receives every event instead.
 class EventFilterLawTest {
 
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
@@ -44,10 +42,8 @@ class EventFilterLawTest {
             "CycleReport", "an open gap in an exchange's prices lasts up to the last event",
             "Maintenance", "it measures up to the last event");
 
-    /**
-     * The folders whose checks have been tuned for speed. A check that receives every event is right too, so a new
-     * algorithm need not be listed.
-     */
+    /// The folders whose checks have been tuned for speed. A check that receives every event is right too, so a new
+    /// algorithm need not be listed.
     private static final Pattern TUNED =
             Pattern.compile("dsim\\.algorithms\\.(arbitrage|bitcoin|bully|changroberts|chord|clocks"
                     + "|election|gcd|gossip|pricefeed|raft|ring|torrent|uppercase)\\..*");
@@ -62,7 +58,7 @@ class EventFilterLawTest {
         assertLaw(small(name, "chaos.storm=true"));
     }
 
-    /** The master learns only from the end of the connection that the slave's report no longer counts. */
+    /// The master learns only from the end of the connection that the slave's report no longer counts.
     @Test
     void holdsIfASlaveCrashesAfterItsReport() {
         assertLaw(small("berkeley-lab", "faults=[{at: 1s, crash: mit}]"));
@@ -112,7 +108,7 @@ class EventFilterLawTest {
         assertEquals(report(unfiltered), report(filtered), scenario.name() + ", seed " + scenario.seed());
     }
 
-    /** The verdicts with their reasons, the metrics, the tables and the answer. */
+    /// The verdicts with their reasons, the metrics, the tables and the answer.
     private static String report(RunResult result) {
         return JsonPrinter.print(new RunReport(result).document());
     }
@@ -132,7 +128,7 @@ class EventFilterLawTest {
                 .orThrow();
     }
 
-    /** Passes everything on, and declares no kinds. */
+    /// Passes everything on, and declares no kinds.
     private record Unfiltered(TraceSink sink) implements TraceSink {
 
         @Override

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Nine nodes elect a leader. Their first 20 events end at 10 ms, long before the timeout for the crashed node. */
+/// Nine nodes elect a leader. Their first 20 events end at 10 ms, long before the timeout for the crashed node.
 class EventLimitTest {
 
     private static final String ELECTION = """
@@ -86,7 +86,7 @@ class EventLimitTest {
         shell.run(next.replace("dsim ", "").split(" ", -1)).assertSays(0);
     }
 
-    /** A node starts every second, and its start is one event at least. So 30 nodes cannot start within 12 events. */
+    /// A node starts every second, and its start is one event at least. So 30 nodes cannot start within 12 events.
     @ParameterizedTest
     @CsvSource({"30, 12, false", "30, 900, true"})
     void countsTheStartedNodesAndSuggestsAHigherLimitOnlyIfMostHaveStarted(

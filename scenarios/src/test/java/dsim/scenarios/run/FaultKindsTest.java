@@ -22,24 +22,21 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests the rules that every kind of fault must follow and that the compiler cannot enforce. Each test uses the kind's example.
- *
- * <p>To add a kind of fault, follow these steps. The compiler and these tests name what is missing.
- *
- * <ol>
- *   <li>Add a constant to {@link FaultKind}, with its effect and its wording, and a record to {@code Fault}. In {@code toleratedAs},
- *       name the existing kind whose tolerance it inherits. Elsewhere, ask a fault for a property instead of testing its type.
- *   <li>Give the fault its syntax in {@code FaultsFormat}, and an example in scenario-format.md.
- *   <li>If the fault affects links, let it return a {@code LinkFault}. If none fits, add one, and carry it out in {@code LinkFaults},
- *       which simulated and live runs share. A new effect on nodes needs code in {@code FaultInjector} and {@code PlanRunner}.
- *   <li>To let {@code chaos} and {@code hunt} draw the fault, append it to {@code Chaos.Kind}. Do not add it to the default kinds, so
- *       that old seeds keep their faults.
- * </ol>
- */
+/// Tests the rules that every kind of fault must follow and that the compiler cannot enforce. Each test uses the kind's
+/// example.
+///
+/// To add a kind of fault, follow these steps. The compiler and these tests name what is missing.
+///
+/// 1. Add a constant to [FaultKind], with its effect and its wording, and a record to `Fault`. In `toleratedAs`, name
+///    the existing kind whose tolerance it inherits. Elsewhere, ask a fault for a property instead of testing its type.
+/// 2. Give the fault its syntax in `FaultsFormat`, and an example in scenario-format.md.
+/// 3. If the fault affects links, let it return a `LinkFault`. If none fits, add one, and carry it out in `LinkFaults`,
+///    which simulated and live runs share. A new effect on nodes needs code in `FaultInjector` and `PlanRunner`.
+/// 4. To let `chaos` and `hunt` draw the fault, append it to `Chaos.Kind`. Do not add it to the default kinds, so that
+///    old seeds keep their faults.
 class FaultKindsTest {
 
-    /** Bully's nodes probe their leader all the time, and p1 starts an election while the fault lasts. */
+    /// Bully's nodes probe their leader all the time, and p1 starts an election while the fault lasts.
     private static Scenario exampleOf(FaultKind kind) {
         String cause = kind == FaultKind.HEAL ? "{at: 4s, partition: [p1, p]}" : "{at: 1s, crash: p7}";
         return Scenario.parse(
@@ -68,7 +65,7 @@ class FaultKindsTest {
                 "no host carries out " + kind.example() + ". A new LinkFault needs its case in LinkFaults");
     }
 
-    /** Released algorithms list the kinds up to REORDER, so any later kind has to inherit from one of these. */
+    /// Released algorithms list the kinds up to REORDER, so any later kind has to inherit from one of these.
     @ParameterizedTest
     @EnumSource
     void isToleratedLikeAKindThatReleasedAlgorithmsCanList(FaultKind kind) {
@@ -80,7 +77,7 @@ class FaultKindsTest {
         assertFalse(new Assumptions(group, Tolerance.of()).tolerates(kind, List.of()));
     }
 
-    /** Reruns aim each fault at the nodes that the fault has hit. */
+    /// Reruns aim each fault at the nodes that the fault has hit.
     @ParameterizedTest
     @EnumSource
     void changesOnlyItsTargetsWhenItIsAimed(FaultKind kind) {

@@ -10,10 +10,10 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@code after: KIND} recognises the faults of that kind, and no others. A new kind is tested by its example. */
+/// `after: KIND` recognises the faults of that kind, and no others. A new kind is tested by its example.
 class FaultTriggerTest {
 
-    /** The trigger {@code heal} is the end of any fault. */
+    /// The trigger `heal` is the end of any fault.
     private static final Set<FaultKind> TRIGGERS = EnumSet.complementOf(EnumSet.of(FaultKind.HEAL));
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** A plain {@code finally} fails a correct Bully if the clock stops during an election. The answer names the remedy. */
+/// A plain `finally` fails a correct Bully if the clock stops during an election. The answer names the remedy.
 class FinallyAdviceTest {
 
     private static final String ADVISED = "{finally: leader-agreed, within: 10s}";

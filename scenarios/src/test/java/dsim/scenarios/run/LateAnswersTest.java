@@ -31,7 +31,7 @@ class LateAnswersTest {
                 .toString();
     }
 
-    /** An answer takes two latencies over UDP, and four on a new TCP connection. */
+    /// An answer takes two latencies over UDP, and four on a new TCP connection.
     @ParameterizedTest
     @CsvSource({
         "uppercase-datagram-lost --latency 2499ms, ''",

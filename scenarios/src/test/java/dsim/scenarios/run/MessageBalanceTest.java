@@ -21,14 +21,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sent and duplicated messages equal those delivered, dropped and in flight. The oracle follows each message by its id. */
+/// Sent and duplicated messages equal those delivered, dropped and in flight. The oracle follows each message by its
+/// id.
 class MessageBalanceTest {
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
 
     private static final class Ledger implements TraceSink {
         private final Multiset<Long> underWay = HashMultiset.create();
 
-        /** A message that only the end of its stream completes arrives with the id of that end. */
+        /// A message that only the end of its stream completes arrives with the id of that end.
         private int underOtherIds;
 
         @Override

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** A run leaves a deadline open, or advises more time, only if more time could change its result. */
+/// A run leaves a deadline open, or advises more time, only if more time could change its result.
 class MoreTimeTest {
     @TempDir
     private Path directory;
@@ -36,7 +36,7 @@ class MoreTimeTest {
         assertEquals(verdict, run(arguments + deadline).get("verdict").asString());
     }
 
-    /** The oracle is the same run with more time. */
+    /// The oracle is the same run with more time.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             gossip-classroom --set network.loss=10%                            | 70s..75s

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Ordinary correct scenarios exit with 0, while their closest relatives without evidence do not. */
+/// Ordinary correct scenarios exit with 0, while their closest relatives without evidence do not.
 class OrdinaryRunsIT {
 
     @TempDir

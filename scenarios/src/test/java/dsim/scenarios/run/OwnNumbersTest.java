@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The scenarios and studies of the labs work with other numbers than the manual's. */
+/// The scenarios and studies of the labs work with other numbers than the manual's.
 class OwnNumbersTest {
 
     @TempDir
@@ -66,7 +66,7 @@ class OwnNumbersTest {
         assertFalse(report.get("checks").isEmpty());
     }
 
-    /** The server needs 20 × 429.5 s, which is more than the scenario's two hours. The user's own limit stays. */
+    /// The server needs 20 × 429.5 s, which is more than the scenario's two hours. The user's own limit stays.
     @ParameterizedTest
     @CsvSource({"'', pass", "--set stop.done-between=300s..2h, fail"})
     void theTimeLimitFollowsTheSizeOfTheFile(String limit, String verdict) {
@@ -77,10 +77,9 @@ class OwnNumbersTest {
         assertEquals(verdict, report.get("verdict").asString());
     }
 
-    /**
-     * The usual limit of a message is 1 MiB, and a piece has a header of 13 bytes. The server sends two copies at 10
-     * Mbit/s. Then at most one piece has to pass the client's link of 20 Mbit/s, and the latencies add less than 0.2 s.
-     */
+    /// The usual limit of a message is 1 MiB, and a piece has a header of 13 bytes. The server sends two copies at 10
+    /// Mbit/s. Then at most one piece has to pass the client's link of 20 Mbit/s, and the latencies add less than 0.2
+    /// s.
     @ParameterizedTest
     @CsvSource({"1048563, 3145728", "1048564, 3145728", "1048576, 1048576", "1500000, 4000001", "16777216, 16777217"})
     void theServerSendsPiecesOfAnySize(long piece, long size) {
@@ -92,7 +91,7 @@ class OwnNumbersTest {
         assertTrue(0 < afterSending && afterSending < 8 * piece / 2e7 + 0.2, afterSending + " s");
     }
 
-    /** Both runs are too long to keep their messages. Only a missed deadline is worth a repetition that finds them. */
+    /// Both runs are too long to keep their messages. Only a missed deadline is worth a repetition that finds them.
     @ParameterizedTest
     @CsvSource({"400s, false", "399s, true"})
     void aRunThatOnlyLackedTimeHasAnEmptyStory(String deadline, boolean hasMessages) {
@@ -104,7 +103,7 @@ class OwnNumbersTest {
         assertEquals(hasMessages, !report.required("story").isEmpty());
     }
 
-    /** The limit is 8 h for each GiB, rounded up, and at least 2 h. An added fault adds its own time. */
+    /// The limit is 8 h for each GiB, rounded up, and at least 2 h. An added fault adds its own time.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         --size 1GiB                  | --size 4MiB                | 7200
@@ -143,7 +142,7 @@ class OwnNumbersTest {
                 report("run saved --size 4MiB").required("virtualNanos").asLong());
     }
 
-    /** The server needs 24 × 13.4 s = 322 s. */
+    /// The server needs 24 × 13.4 s = 322 s.
     @ParameterizedTest
     @CsvSource({"done-between=100s..1h, 400, pass", "done-between=100s..250s, 250, fail", "at=100s, 100, fail"})
     void aRunGoesOnUntilItIsDoneOrOutOfTime(String stop, long seconds, String verdict) {
@@ -154,7 +153,7 @@ class OwnNumbersTest {
         assertEquals(seconds == 250, report.get("answer").toString().contains("stop.done-between=100s..10h"));
     }
 
-    /** 20 copies of 15 Gbit take 10,000 s at 30 Mbit/s, and 8,333 s at 30 + 20 × 0.3 Mbit/s. */
+    /// 20 copies of 15 Gbit take 10,000 s at 30 Mbit/s, and 8,333 s at 30 + 20 × 0.3 Mbit/s.
     @Test
     void theStudyOfDistributionTakesTheNumbersOfAnExercise() {
         JsonNode runs = report("measure distribution --sizes 20 --runs 1 --file-size 1875MB --server-up 30Mbit/s"

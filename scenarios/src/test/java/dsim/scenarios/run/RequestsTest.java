@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Reports say what became of client requests, and {@code requests-done} demands that all are done. */
+/// Reports say what became of client requests, and `requests-done` demands that all are done.
 class RequestsTest {
     @ParameterizedTest
     @CsvSource(

@@ -64,7 +64,7 @@ class SimulatedRunTest {
                 JsonPrinter.print(new RunReport(ScenarioRun.of(storm)).document()));
     }
 
-    /** Both downloads are too long for the trail to keep their messages, but only one ends for lack of time. */
+    /// Both downloads are too long for the trail to keep their messages, but only one ends for lack of time.
     @Tag("proof")
     @ParameterizedTest
     @CsvSource({"'done-between: 6s..12s', false", "'at: 12s', true"})

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A user's check, metric, role or report that declares no kinds receives all that a listener of the run receives. */
+/// A user's check, metric, role or report that declares no kinds receives all that a listener of the run receives.
 class UsersSinksTest {
 
     private static final String PARTS = "parts of a fault";
@@ -75,7 +75,7 @@ class UsersSinksTest {
         }
     }
 
-    /** Serves in every place. Its role belongs to the node that has received the last message. */
+    /// Serves in every place. Its role belongs to the node that has received the last message.
     private static final class Probe extends Log implements Condition, Metric, RoleTracker, ReportObserver {
         private ImmutableList<Address> holders = ImmutableList.of();
 
@@ -144,7 +144,7 @@ class UsersSinksTest {
         assertReceivedAll();
     }
 
-    /** The run ends at 5 s, and its last event is at 2 s. */
+    /// The run ends at 5 s, and its last event is at 2 s.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         finally: rule                | true

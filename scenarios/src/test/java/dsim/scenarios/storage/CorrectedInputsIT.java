@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Replays files for which release 0.20.0 has misread a message or a table. */
+/// Replays files for which release 0.20.0 has misread a message or a table.
 class CorrectedInputsIT {
 
     private static final Path FILES =
@@ -34,7 +34,7 @@ class CorrectedInputsIT {
         return JsonMapper.shared().readTree(said.out());
     }
 
-    /** The record and its event log call the message {@code dinator}. */
+    /// The record and its event log call the message `dinator`.
     @Test
     void countsAPaddedWordByItsType() {
         PythonLab.assumePython();
@@ -46,7 +46,7 @@ class CorrectedInputsIT {
                         .asInt());
     }
 
-    /** In the record and its event log, the quotes have used up all types, so that the last message has none. */
+    /// In the record and its event log, the quotes have used up all types, so that the last message has none.
     @Test
     void countsAllQuotesAsOneType() {
         PythonLab.assumePython();
@@ -77,7 +77,7 @@ class CorrectedInputsIT {
                 .assertSays(ExitCode.OK);
     }
 
-    /** The three markets are quoted together only in the first second, and then gain 0.9 × 1.25 / 1.1. */
+    /// The three markets are quoted together only in the first second, and then gain 0.9 × 1.25 / 1.1.
     @ParameterizedTest
     @ValueSource(strings = {"rates.csv", "\"%s\""})
     void sortsTheTableOfANewRun(String script) throws IOException {

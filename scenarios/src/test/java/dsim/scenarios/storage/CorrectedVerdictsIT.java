@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Replays files in which release 0.19.0 has stored a wrong verdict or answer. */
+/// Replays files in which release 0.19.0 has stored a wrong verdict or answer.
 class CorrectedVerdictsIT {
 
     private static final Path RELEASE =
@@ -30,7 +30,7 @@ class CorrectedVerdictsIT {
         return JsonMapper.shared().readTree(said.out());
     }
 
-    /** The record and its event log call the three announcements {@code Data}. */
+    /// The record and its event log call the three announcements `Data`.
     @Test
     void countsTextThatEndsWithAZeroByItsType() {
         PythonLab.assumePython();
@@ -50,7 +50,7 @@ class CorrectedVerdictsIT {
                 identicalReplay("machine-leads", "revision 46").path("verdict").asString());
     }
 
-    /** In the first record a rule has missed the messages, and in the second a crash has missed the leader. */
+    /// In the first record a rule has missed the messages, and in the second a crash has missed the leader.
     @ParameterizedTest
     @ValueSource(strings = {"zero-ended-rule", "machine-crashes"})
     void namesTheCorrectionOfARecordThatDiverges(String file) {
@@ -68,7 +68,7 @@ class CorrectedVerdictsIT {
                         .asString());
     }
 
-    /** The member with 17 days has led. The member with 150 days has only answered OK. */
+    /// The member with 17 days has led. The member with 150 days has only answered OK.
     @Test
     void doesNotTakeAnOkAsProofOfALeader() {
         JsonNode report = identicalReplay("../recordings/live-bully-wrong-order.rec");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Revisions 46 and 47 explain only what a zero-ended text or a helper's address can change. */
+/// Revisions 46 and 47 explain only what a zero-ended text or a helper's address can change.
 class CorrectionOfTextsTest {
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The switches that {@code @Corrects} marks. */
+/// The switches that `@Corrects` marks.
 class CorrectionSwitchesTest {
 
     private static final ImmutableList<AlgorithmDefinition<?, ?, ?>> ALGORITHMS =

@@ -29,16 +29,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The scenarios as f74f4d45 shipped them still give the digests and results that it printed. The files and {@code results.jsonl}
- * are never edited. {@code -Dscenario=chord} selects scenarios by the beginning of their names.
- */
+/// The scenarios as f74f4d45 shipped them still give the digests and results that it printed. The files and
+/// `results.jsonl` are never edited. `-Dscenario=chord` selects scenarios by the beginning of their names.
 class ReleasedScenariosTest {
 
     private static final Path RELEASE = Path.of("src/test/resources/releases/f74f4d45");
     private static final String CORRECTED = "corrected-digests.properties";
 
-    /** The basic tests run the scenarios with at most this many events. */
+    /// The basic tests run the scenarios with at most this many events.
     private static final int SMALL_EVENTS = 15_000;
 
     private static List<Named<Map<?, ?>>> released() throws IOException, BrokenRecordException {
@@ -59,7 +57,7 @@ class ReleasedScenariosTest {
         return released().stream().filter(each -> !isSmall(each.getName(), each.getPayload()));
     }
 
-    /** Bitcoin's scenarios have few events, but they first load or mine their blocks. */
+    /// Bitcoin's scenarios have few events, but they first load or mine their blocks.
     private static boolean isSmall(String name, Map<?, ?> stored) {
         return stored.get("events") instanceof Number events
                 && events.longValue() <= SMALL_EVENTS

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.ObjectMapper;
 
-/** A section {@code sweep} counts its seeds, but keeps its meaning in an earlier record. */
+/// A section `sweep` counts its seeds, but keeps its meaning in an earlier record.
 class SweepSeedsTest {
 
     @ParameterizedTest

@@ -7,14 +7,15 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes the file of {@code --addresses}. Its ports must be known before the nodes start, so they are ports that were free a moment ago. */
+/// Writes the file of `--addresses`. Its ports must be known before the nodes start, so they are ports that were free a
+/// moment ago.
 public final class Addresses {
 
     public static final String FILE = "addresses.txt";
 
     private Addresses() {}
 
-    /** Lists the nodes under the name {@code localhost}, which is not the address that actors see. */
+    /// Lists the nodes under the name `localhost`, which is not the address that actors see.
     public static void write(Path directory, String... nodes) throws IOException {
         StringBuilder text = new StringBuilder();
         try (Closer sockets = Closer.create()) {
@@ -26,7 +27,7 @@ public final class Addresses {
         Files.writeString(directory.resolve(FILE), text);
     }
 
-    /** The command that runs some nodes of a scenario, whose name may be followed by options. */
+    /// The command that runs some nodes of a scenario, whose name may be followed by options.
     public static String[] only(String nodes, String scenario) {
         return ("live run " + scenario + " --only " + nodes + " --addresses " + FILE).split(" ", -1);
     }

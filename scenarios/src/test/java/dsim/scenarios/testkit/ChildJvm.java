@@ -13,10 +13,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * The command line that starts dsim from the class path of the tests. Like the launcher, it uses an archive of parsed classes, which saves
- * about a second for each start. Java archives only the classes of jars, and only if the jars come first in the class path.
- */
+/// The command line that starts dsim from the class path of the tests. Like the launcher, it uses an archive of parsed
+/// classes, which saves about a second for each start. Java archives only the classes of jars, and only if the jars
+/// come first in the class path.
 final class ChildJvm {
 
     private static final String JAVA = ProcessHandle.current().info().command().orElse("java");
@@ -32,7 +31,7 @@ final class ChildJvm {
 
     private ChildJvm() {}
 
-    /** The words before dsim's arguments. If Java cannot use the archive, it starts without the archive. */
+    /// The words before dsim's arguments. If Java cannot use the archive, it starts without the archive.
     static synchronized ImmutableList<String> command() throws IOException {
         Files.createDirectories(FOLDER);
         try (FileChannel lock =
@@ -57,7 +56,7 @@ final class ChildJvm {
                 Main.class.getName());
     }
 
-    /** An archive fits only the Java and the jars for which it was made. */
+    /// An archive fits only the Java and the jars for which it was made.
     private static void renewArchive() throws IOException {
         Path stampFile = FOLDER.resolve("stamp");
         String stamp = JARS.stream()

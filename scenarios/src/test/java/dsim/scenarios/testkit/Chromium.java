@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Opens reports in Chromium, where it is installed. Starting it takes seconds, so the tests of a process share one browser. */
+/// Opens reports in Chromium, where it is installed. Starting it takes seconds, so the tests of a process share one
+/// browser.
 public final class Chromium {
 
     private static final Optional<Path> BROWSER = Stream.of("chromium", "chromium-browser", "google-chrome")
@@ -24,7 +25,7 @@ public final class Chromium {
             .filter(Files::isExecutable)
             .findFirst();
 
-    /** Waits until the diagrams are drawn, runs the actions, and returns their results as JSON. */
+    /// Waits until the diagrams are drawn, runs the actions, and returns their results as JSON.
     private static final String READER = """
         (async () => {
           const press = key => document.querySelector('.plot canvas').dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true}));
@@ -48,7 +49,7 @@ public final class Chromium {
         assumeTrue(BROWSER.isPresent(), "no Chromium");
     }
 
-    /** The results of some expressions in a page of a directory, in a window with a width in pixels. */
+    /// The results of some expressions in a page of a directory, in a window with a width in pixels.
     public static JsonNode open(Path directory, int width, String page, String... actions) throws IOException {
         String script = READER.replace(
                 "ACTIONS", Stream.of(actions).map(each -> "() => " + each).collect(Collectors.joining(", ")));

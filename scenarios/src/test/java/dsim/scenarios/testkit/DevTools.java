@@ -17,15 +17,16 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A running Chromium, which takes commands of the DevTools protocol through a pipe. It ends when this process ends. */
+/// A running Chromium, which takes commands of the DevTools protocol through a pipe. It ends when this process ends.
 final class DevTools {
 
-    /** Chromium reads commands from descriptor 3, and answers on descriptor 4. Its profile, in $0, is removed afterwards. */
+    /// Chromium reads commands from descriptor 3, and answers on descriptor 4. Its profile, in $0, is removed
+    /// afterwards.
     private static final String WITH_PIPE = "\"$@\" --user-data-dir=\"$0\" 3<&0 4>&1 >/dev/null 2>&1; rm -rf \"$0\"";
 
     private static final String END_OF_MESSAGE = "\0";
 
-    /** The session of commands that concern no tab. */
+    /// The session of commands that concern no tab.
     private static final String BROWSER = "";
 
     private final Process process;
@@ -64,7 +65,8 @@ final class DevTools {
         }
     }
 
-    /** Loads a page in a new tab with a width in pixels, and returns the string that an expression gives or promises there. */
+    /// Loads a page in a new tab with a width in pixels, and returns the string that an expression gives or promises
+    /// there.
     synchronized String evaluate(Path page, int width, String expression) throws IOException {
         JsonNode tab = call(BROWSER, "Target.createTarget", Map.of("url", "about:blank"))
                 .get("targetId");

@@ -12,7 +12,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** A file of {@code --svg}, read as a person reads it: by its texts, its legend and the ticks of its time axis. */
+/// A file of `--svg`, read as a person reads it: by its texts, its legend and the ticks of its time axis.
 public record Figure(List<Element> elements) {
 
     public static Figure read(Path file) throws IOException {
@@ -39,7 +39,7 @@ public record Figure(List<Element> elements) {
         return all("text").stream().map(Element::getTextContent).toList();
     }
 
-    /** All texts as one string, so that a wrapped caption is whole again. */
+    /// All texts as one string, so that a wrapped caption is whole again.
     public String prose() {
         return String.join(" ", texts());
     }
@@ -48,19 +48,19 @@ public record Figure(List<Element> elements) {
         return Double.parseDouble(element.getAttribute(attribute));
     }
 
-    /** The first text with this content. */
+    /// The first text with this content.
     public Element text(String content) {
         return all("text").get(texts().indexOf(content));
     }
 
-    /** The colour, dashes and outline of the symbol that precedes a name in the legend, without its position. */
+    /// The colour, dashes and outline of the symbol that precedes a name in the legend, without its position.
     public String look(String name) {
         Element symbol = elements.get(elements.indexOf(text(name)) - 1);
         return symbol.getAttribute("stroke") + " " + symbol.getAttribute("stroke-dasharray") + " "
                 + symbol.getAttribute("d").replaceFirst("^M[\\d. ]+", "");
     }
 
-    /** The value on the horizontal axis at an x coordinate. */
+    /// The value on the horizontal axis at an x coordinate.
     public double timeAt(double x) {
         TreeMap<Double, Double> ticks = new TreeMap<>();
         for (Element text : all("text")) {
@@ -75,7 +75,7 @@ public record Figure(List<Element> elements) {
                 + (x - first.getKey()) * (last.getValue() - first.getValue()) / (last.getKey() - first.getKey());
     }
 
-    /** The bars in a lane of a timeline, each as its first and last time in whole tenths of a second. */
+    /// The bars in a lane of a timeline, each as its first and last time in whole tenths of a second.
     public List<List<Double>> bars(String lane) {
         double baseline = number(text(lane), "y");
         return all("rect").stream()

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** A directory with Java programs and a scenario. */
+/// A directory with Java programs and a scenario.
 public record JavaLab(Path directory) {
 
     public void write(String file, String text) throws IOException {
@@ -14,7 +14,7 @@ public record JavaLab(Path directory) {
         Files.writeString(directory.resolve(file), text);
     }
 
-    /** Copies the files below a directory to one of the lab. */
+    /// Copies the files below a directory to one of the lab.
     public void copy(Path source, String target) throws IOException {
         try (Stream<Path> files = Files.walk(source)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -25,7 +25,7 @@ public record JavaLab(Path directory) {
         }
     }
 
-    /** Writes a class with the usual imports. The body of its main method begins in the first line. */
+    /// Writes a class with the usual imports. The body of its main method begins in the first line.
     public void program(String name, String body) throws IOException {
         write(
                 name + ".java",
@@ -33,13 +33,13 @@ public record JavaLab(Path directory) {
                         + " { public static void main(String[] args) throws Exception { " + body + " } }");
     }
 
-    /** Runs a scenario with narration, for 20 s. */
+    /// Runs a scenario with narration, for 20 s.
     public Shell.Said run(String scenario) throws IOException {
         write("s.yaml", "stop: {at: 20s}\n" + scenario);
         return dsim("run s.yaml --narrate");
     }
 
-    /** Runs a main method on the node {@code a}. */
+    /// Runs a main method on the node `a`.
     public Shell.Said runMain(String body) throws IOException {
         program("Main", body);
         return run("nodes: {a: {java: Main.java}}");

@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Follows a sweep in another process by its journal. Its lines of progress are no cue, because time decides on them. */
+/// Follows a sweep in another process by its journal. Its lines of progress are no cue, because time decides on them.
 public final class Journals {
 
     private static final long LOOK_EVERY_MILLIS = 5;
 
     private Journals() {}
 
-    /** Waits until the journal of a scenario has more than some lines. Fails if the sweep ends first. */
+    /// Waits until the journal of a scenario has more than some lines. Fails if the sweep ends first.
     public static void awaitLines(Process sweep, Path directory, String scenario, long lines)
             throws IOException, InterruptedException {
         while (lines(directory, scenario) <= lines) {
@@ -23,7 +23,7 @@ public final class Journals {
         }
     }
 
-    /** The number of lines in the journal of a scenario, which grows with each finished run. */
+    /// The number of lines in the journal of a scenario, which grows with each finished run.
     public static long lines(Path directory, String scenario) throws IOException {
         Path file = directory.resolve("dsim-sweeps").resolve(scenario + ".jsonl");
         return Files.exists(file)

@@ -4,7 +4,7 @@ import dsim.algorithms.lab.Lab;
 import dsim.scenarios.registry.Labs;
 import java.util.List;
 
-/** The arguments for a test that runs in each lab. */
+/// The arguments for a test that runs in each lab.
 public final class LabScenarios {
 
     private LabScenarios() {}

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A Markdown page of the documentation. */
+/// A Markdown page of the documentation.
 public record Page(Path file, String text) {
 
     private static final Path ROOT = Path.of("..");
@@ -17,7 +17,7 @@ public record Page(Path file, String text) {
     private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
 
-    /** A fenced block. */
+    /// A fenced block.
     public record Block(String language, String text) {}
 
     public static Page read(Path file) throws IOException {
@@ -53,12 +53,12 @@ public record Page(Path file, String text) {
                 .toList();
     }
 
-    /** The targets of relative links and images. */
+    /// The targets of relative links and images.
     public List<String> links() {
         return inProse(LINK).toList();
     }
 
-    /** The anchors that GitHub gives to the headings. */
+    /// The anchors that GitHub gives to the headings.
     public List<String> anchors() {
         return inProse(HEADING)
                 .map(heading -> heading.toLowerCase(Locale.ROOT)

@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
-/** A directory with Python programs and a scenario. */
+/// A directory with Python programs and a scenario.
 public record PythonLab(Path directory) {
 
-    /** Skips the test on a machine without Python. */
+    /// Skips the test on a machine without Python.
     public static void assumePython() {
         try {
             Interpreter.version();
@@ -20,7 +20,7 @@ public record PythonLab(Path directory) {
         }
     }
 
-    /** Writes a file. Programs have the usual modules imported in their first line. */
+    /// Writes a file. Programs have the usual modules imported in their first line.
     public void write(String file, String text) throws IOException {
         Files.createDirectories(directory.resolve(file).getParent());
         Files.writeString(
@@ -31,7 +31,7 @@ public record PythonLab(Path directory) {
                         + text);
     }
 
-    /** Runs a scenario with narration, for 20 s unless it has its own end. */
+    /// Runs a scenario with narration, for 20 s unless it has its own end.
     public Shell.Said run(String scenario) throws IOException {
         write("s.yaml", (scenario.contains("stop:") ? "" : "stop: {at: 20s}\n") + scenario);
         return dsim("run s.yaml --narrate");

@@ -19,10 +19,10 @@ import java.util.function.ToIntBiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A live command on a thread of this process. A test waits for what it prints or records, and then stops it. */
+/// A live command on a thread of this process. A test waits for what it prints or records, and then stops it.
 public final class Running implements AutoCloseable {
 
-    /** A timeout for commands that only a test which fails reaches, also on a busy machine. */
+    /// A timeout for commands that only a test which fails reaches, also on a busy machine.
     public static final String PATIENCE = "5min";
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -34,21 +34,21 @@ public final class Running implements AutoCloseable {
     private final FutureTask<Integer> exitCode;
     private final Thread thread;
 
-    /** Starts a command, which gets its standard output and standard error, and returns its exit code. */
+    /// Starts a command, which gets its standard output and standard error, and returns its exit code.
     public Running(ToIntBiFunction<PrintWriter, PrintWriter> command) {
         exitCode = new FutureTask<>(() -> command.applyAsInt(new PrintWriter(out), new PrintWriter(err)));
         thread = new Thread(exitCode, "live command");
         thread.start();
     }
 
-    /** Waits until it has printed the port at which its first node listens. */
+    /// Waits until it has printed the port at which its first node listens.
     public int port() {
         Matcher address = LISTENS.matcher("");
         await("an address", () -> address.reset(printed()).find());
         return Integer.parseInt(address.group(1));
     }
 
-    /** Waits until it has printed all these texts, in any order. Any white space counts as one blank. */
+    /// Waits until it has printed all these texts, in any order. Any white space counts as one blank.
     public Running prints(String... texts) {
         for (String text : texts) {
             await("'" + text + "'", () -> printed().replaceAll("\\s+", " ").contains(text));
@@ -56,7 +56,7 @@ public final class Running implements AutoCloseable {
         return this;
     }
 
-    /** Waits until its recording has a match of each regular expression, for events that it does not print. */
+    /// Waits until its recording has a match of each regular expression, for events that it does not print.
     public Running records(Path recording, String... expressions) {
         for (String expression : expressions) {
             Pattern step = Pattern.compile(expression);
@@ -89,7 +89,7 @@ public final class Running implements AutoCloseable {
         return out.toString() + err;
     }
 
-    /** Ends the run as the end of {@code --for} would, and returns all that the command has said. */
+    /// Ends the run as the end of `--for` would, and returns all that the command has said.
     public Shell.Said stop() {
         close();
         return new Shell.Said(Futures.getUnchecked(exitCode), out.toString(), err.toString());

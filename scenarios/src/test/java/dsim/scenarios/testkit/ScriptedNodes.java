@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
-/** Runs a Python program on the nodes of the group {@code p}. The program finds the number of its node in {@code n}. */
+/// Runs a Python program on the nodes of the group `p`. The program finds the number of its node in `n`.
 public record ScriptedNodes(Path directory) {
 
     public static void assumePython() {
@@ -29,12 +29,10 @@ public record ScriptedNodes(Path directory) {
         }
     }
 
-    /**
-     * Runs a program for 30 s.
-     *
-     * @param group further keys of the group
-     * @param rest further keys of the scenario
-     */
+    /// Runs a program for 30 s.
+    ///
+    /// @param group further keys of the group
+    /// @param rest further keys of the scenario
     public RunResult run(String program, String group, String rest) throws IOException {
         Files.writeString(
                 directory.resolve("p.py"),

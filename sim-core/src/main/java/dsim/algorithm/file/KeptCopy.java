@@ -7,14 +7,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/**
- * The copy of a file that is about to be replaced, such as {@code prices-old1.csv}.
- *
- * @param isNew false if an earlier command had already kept the same content
- */
+/// The copy of a file that is about to be replaced, such as `prices-old1.csv`.
+///
+/// @param isNew false if an earlier command had already kept the same content
 public record KeptCopy(Path original, Path path, boolean isNew) {
 
-    /** Copies a file to the first free name, unless an earlier copy has the same content. */
+    /// Copies a file to the first free name, unless an earlier copy has the same content.
     public static KeptCopy of(Path file) throws IOException {
         String name = String.valueOf(file.getFileName());
         int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
@@ -34,7 +32,7 @@ public record KeptCopy(Path original, Path path, boolean isNew) {
         }
     }
 
-    /** Removes a new copy if the original has the same content again, and returns whether the copy was needless. */
+    /// Removes a new copy if the original has the same content again, and returns whether the copy was needless.
     public boolean discardIfNeedless() {
         try {
             return Files.mismatch(path, original) < 0 && (!isNew || Files.deleteIfExists(path));

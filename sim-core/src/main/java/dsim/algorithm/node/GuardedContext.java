@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Stands between a [Node] and its host. It lets the node act only in a handler and send only along its links, and it
+/// Stands between a user's node and its host. It lets the node act only in a handler and send only along links, and it
 /// gives the host copies of mutable values.
 final class GuardedContext<M> implements NodeContext<M> {
 

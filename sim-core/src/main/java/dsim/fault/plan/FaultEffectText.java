@@ -10,12 +10,12 @@ import dsim.fault.FaultSchedule;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Words the effect of a fault. Records store these texts, so they must not change. */
+/// Words the effect of a fault. Records store these texts, so they must not change.
 public final class FaultEffectText {
 
     private static final int NAMES_MAX = 5;
 
-    /** Random parts of more nodes are not named. */
+    /// Random parts of more nodes are not named.
     private static final int IN_PARTS_MAX = 12;
 
     private FaultEffectText() {}
@@ -47,7 +47,7 @@ public final class FaultEffectText {
         return verb + " " + names + (affected > NAMES_MAX ? " and " + (affected - NAMES_MAX) + " more" : "");
     }
 
-    /** Describes the parts of a partition, such as {@code between [p1, p3] and [p2, p4]}. */
+    /// Describes the parts of a partition, such as `between [p1, p3] and [p2, p4]`.
     private static String between(List<ImmutableList<Address>> parts) {
         int size = parts.stream().mapToInt(List::size).sum();
         return size == 0 || size > IN_PARTS_MAX

@@ -17,27 +17,23 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The time in which a fault is in force. It makes no difference whether the fault ends through its duration, a restart
- * or a heal.
- *
- * @param line the fault with its origin, and with the nodes that it has affected
- * @param from when the fault begins, in nanoseconds
- * @param to when it ends, or {@link #NEVER}. A fault that cannot last, such as a restart, ends when it begins
- */
+/// The time in which a fault is in force. It makes no difference whether the fault ends through its duration, a restart
+/// or a heal.
+///
+/// @param line the fault with its origin, and with the nodes that it has affected
+/// @param from when the fault begins, in nanoseconds
+/// @param to when it ends, or [#NEVER]. A fault that cannot last, such as a restart, ends when it begins
 public record FaultPeriod(FaultReport.Line line, long from, long to) {
 
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** The periods of the faults that have begun in a run, the earliest first. */
+    /// The periods of the faults that have begun in a run, the earliest first.
     public static List<FaultPeriod> in(FaultReport run) {
         return of(run.lines().stream().filter(line -> line.armedAtNanos().isPresent()));
     }
 
-    /**
-     * The periods that faults have if none of them waits. Their nodes are unknown, so any restart ends a crash without
-     * a duration.
-     */
+    /// The periods that faults have if none of them waits. Their nodes are unknown, so any restart ends a crash without
+    /// a duration.
     public static List<FaultPeriod> expectedIn(FaultSchedule schedule) {
         return of(schedule.entries().stream()
                 .map(fault -> new FaultReport.Line(fault, OptionalLong.empty(), OptionalLong.empty(), 1, "")));
@@ -56,7 +52,7 @@ public record FaultPeriod(FaultReport.Line line, long from, long to) {
         return fault.armedAtNanos().orElse(fault.entry().at().toNanos());
     }
 
-    /** A crash is over only when all its nodes have restarted. */
+    /// A crash is over only when all its nodes have restarted.
     private static long end(FaultReport.Line fault, List<FaultReport.Line> later) {
         FaultKind kind = fault.entry().fault().kind();
         long latest = kind.mayLast() ? latestEnd(fault.entry(), begin(fault), FaultSchedule.none()) : begin(fault);
@@ -76,7 +72,7 @@ public record FaultPeriod(FaultReport.Line line, long from, long to) {
         return latest;
     }
 
-    /** Whether the scenario itself shows that a heal or a restart ends the whole of a fault. */
+    /// Whether the scenario itself shows that a heal or a restart ends the whole of a fault.
     private static boolean certainlyEnds(Fault ending, Fault fault) {
         return ending.kind().undoes(fault.kind())
                 && (fault.kind().cuts()
@@ -85,7 +81,7 @@ public record FaultPeriod(FaultReport.Line line, long from, long to) {
                                 && restarted.addresses().containsAll(crashed.addresses())));
     }
 
-    /** Whether a heal or a restart may end a planned fault before its duration is over. */
+    /// Whether a heal or a restart may end a planned fault before its duration is over.
     public static boolean mayEndEarly(FaultSchedule schedule) {
         return schedule.entries().stream()
                 .filter(fault -> !fault.isRandom() && fault.lasting().isPresent())
@@ -94,12 +90,10 @@ public record FaultPeriod(FaultReport.Line line, long from, long to) {
                                 ending.fault().kind().undoes(fault.fault().kind())));
     }
 
-    /**
-     * The time at which all faults are over, in nanoseconds. Unlike {@link FaultSchedule#end}, it ignores the duration
-     * of a planned fault that a heal or a restart has cut short.
-     *
-     * @param begun the periods of the faults that have begun so far
-     */
+    /// The time at which all faults are over, in nanoseconds. Unlike [FaultSchedule#end], it ignores the duration of a
+    /// planned fault that a heal or a restart has cut short.
+    ///
+    /// @param begun the periods of the faults that have begun so far
     public static long calmOf(FaultSchedule schedule, List<FaultPeriod> begun) {
         List<FaultPeriod> planned =
                 begun.stream().filter(fault -> !fault.entry().isRandom()).toList();
@@ -118,10 +112,8 @@ public record FaultPeriod(FaultReport.Line line, long from, long to) {
                 .isPresent();
     }
 
-    /**
-     * The time by which a fault is certainly over, through its duration or a heal that neither a condition nor a random
-     * fault can delay.
-     */
+    /// The time by which a fault is certainly over, through its duration or a heal that neither a condition nor a
+    /// random fault can delay.
     public static long latestEnd(FaultSchedule.Entry fault, long from, FaultSchedule all) {
         long end = fault.lasting().map(lasting -> from + lasting.toNanos()).orElse(NEVER);
         if (!fault.fault().kind().cuts() || all.entries().stream().anyMatch(FaultSchedule.Entry::isRandom)) {
@@ -147,7 +139,7 @@ public record FaultPeriod(FaultReport.Line line, long from, long to) {
         return from <= nanos && nanos < to;
     }
 
-    /** The end of the fault, or its beginning if it never ends. */
+    /// The end of the fault, or its beginning if it never ends.
     public long lastChange() {
         return to == NEVER ? from : to;
     }

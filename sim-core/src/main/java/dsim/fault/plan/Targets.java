@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds the nodes that the faults of one run aim at, so that the simulator and a live run hit the same nodes. */
+/// Finds the nodes that the faults of one run aim at, so that the simulator and a live run hit the same nodes.
 public final class Targets {
 
     private final StreamKey random;
@@ -21,16 +21,14 @@ public final class Targets {
     private List<Address> lastCrashed = ImmutableList.of();
     private boolean hasCrashOfPlan;
 
-    /** Creates the targets of a run, given its seed and a function that returns the present holders of a role. */
+    /// Creates the targets of a run, given its seed and a function that returns the present holders of a role.
     public Targets(Seed seed, Function<String, List<Address>> holders) {
         this.random = StreamKey.of(seed, "faults");
         this.holders = holders;
     }
 
-    /**
-     * Notes the nodes that a fault has taken down. {@link Target.LastCrashed} means the last planned crash. It means an
-     * {@linkplain FaultSchedule.Entry#isAdded added} crash only as long as the plan itself has had no crash.
-     */
+    /// Notes the nodes that a fault has taken down. [Target.LastCrashed] means the last planned crash. It means an
+    /// [added][FaultSchedule.Entry#isAdded] crash only as long as the plan itself has had no crash.
     public void onCrash(FaultSchedule.Entry fault, List<Address> nodes) {
         if (!setsLastCrashed(fault) || (fault.isAdded() && hasCrashOfPlan)) {
             return;
@@ -42,18 +40,18 @@ public final class Targets {
         }
     }
 
-    /** Whether {@link Target.LastCrashed} may refer to the nodes of a fault once the fault has begun. */
+    /// Whether [Target.LastCrashed] may refer to the nodes of a fault once the fault has begun.
     public static boolean setsLastCrashed(FaultSchedule.Entry fault) {
         boolean isAddedOutage = fault.isAdded() && fault.lasting().isPresent();
         return fault.fault().kind().takesDown() && !fault.isRandom() && !isAddedOutage;
     }
 
-    /** Whether a fault aims at {@link Target.LastCrashed}, or at some of these nodes. */
+    /// Whether a fault aims at [Target.LastCrashed], or at some of these nodes.
     public static boolean usesLastCrashed(Fault fault) {
         return leavesOf(fault).anyMatch(target -> target instanceof Target.LastCrashed);
     }
 
-    /** The names and roles from which a fault chooses its nodes. */
+    /// The names and roles from which a fault chooses its nodes.
     static Stream<Target> leavesOf(Fault fault) {
         return fault.targets().stream().flatMap(Targets::leaves);
     }
@@ -67,16 +65,14 @@ public final class Targets {
         return target instanceof Target.Share share ? leaves(share.of()) : Stream.of(target);
     }
 
-    /** The nodes that hold a role now. */
+    /// The nodes that hold a role now.
     List<Address> holdersOf(String role) {
         return holders.apply(role);
     }
 
-    /**
-     * The nodes of a target of a fault that begins now.
-     *
-     * @param trigger the node that has made the condition of the fault true
-     */
+    /// The nodes of a target of a fault that begins now.
+    ///
+    /// @param trigger the node that has made the condition of the fault true
     public List<Address> nodes(Target target, FaultSchedule.Entry fault, Optional<Address> trigger) {
         return switch (target) {
             case Target.Nodes some -> some.addresses();
@@ -99,10 +95,8 @@ public final class Targets {
         };
     }
 
-    /**
-     * Orders nodes by a hash of seed, fault and address, so that adding a node leaves the order of the others
-     * unchanged.
-     */
+    /// Orders nodes by a hash of seed, fault and address, so that adding a node leaves the order of the others
+    /// unchanged.
     private List<Address> shuffled(List<Address> nodes, FaultSchedule.Entry fault) {
         StreamKey key = random.with(fault.at().toNanos()).with(fault.text());
         return nodes.stream()

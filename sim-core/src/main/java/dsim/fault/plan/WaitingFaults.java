@@ -13,25 +13,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Decides which planned faults of a run have to wait, because random faults have left the role that they aim at without
- * a clear holder.
- */
+/// Decides which planned faults of a run have to wait, because random faults have left the role that they aim at
+/// without a clear holder.
 public final class WaitingFaults {
 
     private final Targets targets;
     private boolean hasRandomFault;
 
-    /** The planned faults that are due, but have not begun, in the order in which they became due. */
+    /// The planned faults that are due, but have not begun, in the order in which they became due.
     private final List<FaultSchedule.Entry> waiting = new ArrayList<>();
 
-    /**
-     * The faults that were still waiting when their restart or heal came. They never begin, because nothing would end
-     * them.
-     */
+    /// The faults that were still waiting when their restart or heal came. They never begin, because nothing would end
+    /// them.
     private final List<FaultSchedule.Entry> overtaken = new ArrayList<>();
 
-    /** The nodes that stay down until a planned restart. */
+    /// The nodes that stay down until a planned restart.
     private final Set<Address> awaitingRestart = new LinkedHashSet<>();
 
     private boolean isAwaitingHeal;
@@ -40,14 +36,14 @@ public final class WaitingFaults {
         this.targets = targets;
     }
 
-    /** Notes the nodes that a fault has taken down. */
+    /// Notes the nodes that a fault has taken down.
     public void onCrash(FaultSchedule.Entry fault, List<Address> nodes) {
         if (!fault.isRandom() && fault.lasting().isEmpty()) {
             awaitingRestart.addAll(nodes);
         }
     }
 
-    /** Returns whether a fault that is due begins now. Otherwise, ask again when it no longer {@link #mustWait}. */
+    /// Returns whether a fault that is due begins now. Otherwise, ask again when it no longer [#mustWait].
     public boolean admits(FaultSchedule.Entry fault) {
         hasRandomFault |= fault.isRandom();
         if (!mustWait(fault)) {
@@ -77,10 +73,8 @@ public final class WaitingFaults {
         return waiting.subList(0, waiting.contains(entry) ? waiting.indexOf(entry) : waiting.size()).stream();
     }
 
-    /**
-     * The waiting faults that a restart or a heal may be meant to end. A restart of nodes that are all down already
-     * means none of them.
-     */
+    /// The waiting faults that a restart or a heal may be meant to end. A restart of nodes that are all down already
+    /// means none of them.
     private List<FaultSchedule.Entry> waitingToBeEndedBy(FaultSchedule.Entry ending) {
         if (!endsCuts(ending) && awaitingRestart.containsAll(restartedBy(ending))) {
             return List.of();
@@ -104,12 +98,10 @@ public final class WaitingFaults {
         return endsCuts(entry) ? isAwaitingHeal : restartedBy(entry).stream().anyMatch(awaitingRestart::contains);
     }
 
-    /**
-     * Whether a planned fault has to wait for the next holder of its role, because random faults may have removed the
-     * holder. A fault that refers to an earlier fault, as a restart does, waits as long as the earlier fault. But a
-     * restart or a heal does not wait if it also ends a fault that is in force, because that fault may be the reason
-     * why the role has no holder.
-     */
+    /// Whether a planned fault has to wait for the next holder of its role, because random faults may have removed the
+    /// holder. A fault that refers to an earlier fault, as a restart does, waits as long as the earlier fault. But a
+    /// restart or a heal does not wait if it also ends a fault that is in force, because that fault may be the reason
+    /// why the role has no holder.
     public boolean mustWait(FaultSchedule.Entry entry) {
         if (!hasRandomFault || entry.isRandom()) {
             return false;
@@ -123,7 +115,7 @@ public final class WaitingFaults {
                 || (!entry.mayBeIdle() && Targets.leavesOf(fault).anyMatch(this::isUnsettledRole));
     }
 
-    /** A deposed leader that a random fault has cut off still claims the role, but the plan means only one leader. */
+    /// A deposed leader that a random fault has cut off still claims the role, but the plan means only one leader.
     private boolean isUnsettledRole(Target target) {
         if (!(target instanceof Target.Holders role)) {
             return false;

@@ -4,16 +4,14 @@ import dsim.actor.Address;
 import dsim.actor.ByteString;
 import java.util.Optional;
 
-/**
- * How far a host has got with another program. It explains why no message of that program has arrived.
- *
- * @param bytes the beginning of what the program has sent; after its first message, the beginning of the latest bytes
- * @param atNanos when the conversation began, or when bytes last arrived
- * @param isClosed whether the latest connection has ended
- * @param isCaller whether the program has opened the connection
- * @param isIncomplete whether the codec waits for the rest of these bytes
- * @param refusal why the codec has refused these bytes, if it has
- */
+/// How far a host has got with another program. It explains why no message of that program has arrived.
+///
+/// @param bytes the beginning of what the program has sent; after its first message, the beginning of the latest bytes
+/// @param atNanos when the conversation began, or when bytes last arrived
+/// @param isClosed whether the latest connection has ended
+/// @param isCaller whether the program has opened the connection
+/// @param isIncomplete whether the codec waits for the rest of these bytes
+/// @param refusal why the codec has refused these bytes, if it has
 public record Conversation(
         Address peer,
         Stage stage,
@@ -24,10 +22,10 @@ public record Conversation(
         boolean isIncomplete,
         Optional<String> refusal) {
 
-    /** The largest number of bytes that are kept. */
+    /// The largest number of bytes that are kept.
     public static final int BYTES_MAX = 8192;
 
-    /** A conversation that begins at this stage. */
+    /// A conversation that begins at this stage.
     public Conversation(Address peer, Stage stage, ByteString bytes, long atNanos, boolean isClosed) {
         this(peer, stage, bytes, atNanos, isClosed, stage == Stage.CALLED, false, Optional.empty());
     }
@@ -52,15 +50,15 @@ public record Conversation(
         return new Conversation(peer, stage, frame, atNanos, isClosed, isCaller, false, Optional.of(reason));
     }
 
-    /** The last step that has succeeded. */
+    /// The last step that has succeeded.
     public enum Stage {
-        /** A node has tried to connect, and the program has neither accepted nor refused. */
+        /// A node has tried to connect, and the program has neither accepted nor refused.
         CONNECTING,
-        /** The program has accepted a connection, but no message has arrived. */
+        /// The program has accepted a connection, but no message has arrived.
         ACCEPTED,
-        /** The program has connected to a node, but no message has arrived. */
+        /// The program has connected to a node, but no message has arrived.
         CALLED,
-        /** A message or a datagram has arrived. */
+        /// A message or a datagram has arrived.
         HEARD
     }
 }

@@ -26,26 +26,21 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/**
- * Lets the simulator's {@link Network} decide the fate of the datagrams between the nodes of a live host, and applies
- * the faults of links and of single messages to that network. The decisions depend only on the seed and on the steps of
- * the run, so a replay repeats them.
- */
+/// Lets the simulator's [Network] decide the fate of the datagrams between the nodes of a live host, and applies the
+/// faults of links and of single messages to that network. The decisions depend only on the seed and on the steps of
+/// the run, so a replay repeats them.
 public final class EmulatedNetwork {
 
-    /**
-     * Receives the beginning or the end of a fault, with the {@linkplain AimedLinkFault#parts nodes} that the fault has
-     * hit.
-     */
+    /// Receives the beginning or the end of a fault, with the [nodes][AimedLinkFault#parts] that the fault has hit.
     @FunctionalInterface
     public interface FaultListener {
         void on(TraceEvent.Kind kind, FaultSchedule.Entry fault, ImmutableList<ImmutableList<Address>> parts);
     }
 
-    /** A fault that has begun, with the network's handle of the fault. */
+    /// A fault that has begun, with the network's handle of the fault.
     private record Begun(long atNanos, int handle, ImmutableList<ImmutableList<Address>> parts) {}
 
-    /** A fault {@code heal} that has happened, with the number of cuts that it has ended. */
+    /// A fault `heal` that has happened, with the number of cuts that it has ended.
     private record Healed(long atNanos, int cuts) {}
 
     private final Network network;
@@ -62,11 +57,9 @@ public final class EmulatedNetwork {
     private final Map<Integer, Begun> inForce = new TreeMap<>();
     private final Map<Integer, Healed> healed = new HashMap<>();
 
-    /**
-     * Creates the network of one run.
-     *
-     * @param names the simulated addresses of the nodes by their real addresses, in the order of the network's indexes
-     */
+    /// Creates the network of one run.
+    ///
+    /// @param names the simulated addresses of the nodes by their real addresses, in the order of the network's indexes
     public EmulatedNetwork(
             Seed seed,
             Network.Builder network,
@@ -92,7 +85,7 @@ public final class EmulatedNetwork {
         return Objects.requireNonNull(indexes.get(name));
     }
 
-    /** When the copies of a datagram between two real addresses arrive; empty if the receiver is another program. */
+    /// When the copies of a datagram between two real addresses arrive; empty if the receiver is another program.
     public Optional<DeliveryTimes> route(
             Address from, Address to, Object message, int bytes, long nowNanos, FaultListener listener) {
         Address sender = names.get(from);
@@ -113,12 +106,12 @@ public final class EmulatedNetwork {
         return Optional.of(times);
     }
 
-    /** Whether the fault at a position of the schedule acts on the network, and not on nodes. */
+    /// Whether the fault at a position of the schedule acts on the network, and not on nodes.
     public boolean carriesOut(int position) {
         return faults.get(position).fault().kind().scope() != FaultKind.Scope.NODES;
     }
 
-    /** Begins a fault that the network {@linkplain #carriesOut carries out}. */
+    /// Begins a fault that the network [carries out][#carriesOut].
     public void begin(int position, long nowNanos, FaultListener listener) {
         FaultSchedule.Entry entry = faults.get(position);
         if (entry.fault().kind() == FaultKind.HEAL) {
@@ -138,7 +131,7 @@ public final class EmulatedNetwork {
         listener.on(TraceEvent.Kind.FAULT, entry, fault.parts());
     }
 
-    /** Ends a fault, unless a heal has ended it already. */
+    /// Ends a fault, unless a heal has ended it already.
     public void end(int position, FaultListener listener) {
         lift(position).ifPresent(fault -> listener.on(TraceEvent.Kind.FAULT_END, faults.get(position), fault.parts()));
     }
@@ -149,7 +142,7 @@ public final class EmulatedNetwork {
         return fault;
     }
 
-    /** What a fault has affected so far; empty if the network has not begun that fault. */
+    /// What a fault has affected so far; empty if the network has not begun that fault.
     public Optional<FaultReport.Line> effect(int position) {
         Healed heal = healed.get(position);
         if (heal != null) {

@@ -2,26 +2,22 @@ package dsim.sim.queue;
 
 import java.util.Arrays;
 
-/**
- * A ring of buckets of equal width in time, reused as time advances. A bucket is an unordered collection of
- * {@linkplain Entry entries}; adding and removing an entry takes O(1).
- *
- * <p>A bucket is a linked list of chunks, the newest first. All chunks are in one array, and the first word of a chunk
- * is the end of the next older one, which is full. So additions write to one cache line per bucket. The chunk freed
- * last is reused first, since it is still cached.
- */
+/// A ring of buckets of equal width in time, reused as time advances. A bucket is an unordered collection of
+/// [entries][Entry]; adding and removing an entry takes O(1).
+///
+/// A bucket is a linked list of chunks, the newest first. All chunks are in one array, and the first word of a chunk is
+/// the end of the next older one, which is full. So additions write to one cache line per bucket. The chunk freed last
+/// is reused first, since it is still cached.
 final class BucketRing {
 
-    /** Receives the entries of a bucket. */
+    /// Receives the entries of a bucket.
     interface Consumer {
-        /** Receives {@code entries[from..to)}, whose offsets start at {@code startNanos}. */
+        /// Receives `entries[from..to)`, whose offsets start at `startNanos`.
         void accept(long startNanos, long[] entries, int from, int to);
     }
 
-    /**
-     * The number of words of a chunk, a power of two. On average half a chunk per bucket is unused; in exchange, there
-     * is one cache miss and one mispredicted branch per chunk.
-     */
+    /// The number of words of a chunk, a power of two. On average half a chunk per bucket is unused; in exchange, there
+    /// is one cache miss and one mispredicted branch per chunk.
     private static final int CHUNK = 32;
 
     private final int shift;
@@ -29,10 +25,8 @@ final class BucketRing {
     private final int indexMask;
     private final long offsetMask;
 
-    /**
-     * For each bucket, the position of its next entry. A multiple of CHUNK means that its chunk is full; 0 means that
-     * it has none.
-     */
+    /// For each bucket, the position of its next entry. A multiple of CHUNK means that its chunk is full; 0 means that
+    /// it has none.
     private final int[] ends;
 
     private final long[] occupied;
@@ -40,13 +34,11 @@ final class BucketRing {
     private int fresh = CHUNK;
     private int freed;
 
-    /**
-     * An empty ring.
-     *
-     * @param shift a bucket is 2<sup>shift</sup> ns wide; at most {@link Entry#OFFSET_BITS}
-     * @param length the number of buckets, a power of two, at least 64
-     * @param capacity the initial capacity in entries
-     */
+    /// An empty ring.
+    ///
+    /// @param shift a bucket is 2<sup>shift</sup> ns wide; at most [Entry#OFFSET_BITS]
+    /// @param length the number of buckets, a power of two, at least 64
+    /// @param capacity the initial capacity in entries
     BucketRing(int shift, int length, int capacity) {
         this.shift = shift;
         this.length = length;
@@ -97,7 +89,7 @@ final class BucketRing {
         ends[index] = chunk + 2;
     }
 
-    /** The first non-empty bucket of the {@code length} buckets after {@code bucket}, or -1. */
+    /// The first non-empty bucket of the `length` buckets after `bucket`, or -1.
     long nextAfter(long bucket) {
         int start = (int) (bucket + 1) & indexMask;
         int word = start / Long.SIZE;
@@ -113,7 +105,7 @@ final class BucketRing {
         return bucket + 1 + (found - start & indexMask);
     }
 
-    /** Moves the entries of a bucket to {@code consumer}, which must not add to this ring. */
+    /// Moves the entries of a bucket to `consumer`, which must not add to this ring.
     void drain(long bucket, Consumer consumer) {
         int index = (int) bucket & indexMask;
         int end = ends[index];
@@ -128,7 +120,7 @@ final class BucketRing {
         }
     }
 
-    /** Moves the entries of all buckets after {@code bucket} to {@code consumer}. */
+    /// Moves the entries of all buckets after `bucket` to `consumer`.
     void drainAfter(long bucket, Consumer consumer) {
         for (long next = nextAfter(bucket); next >= 0; next = nextAfter(next)) {
             drain(next, consumer);

@@ -1,10 +1,8 @@
 package dsim.sim.queue;
 
-/**
- * The events after the open day. Near events are in a ring of days, later ones in a ring of years, and those after all
- * years in a heap. A year is as long as the ring of days. Its events are distributed to its days when its first day is
- * opened. So an event is moved at most twice, which takes O(1), or O(log n) if it was in the heap.
- */
+/// The events after the open day. Near events are in a ring of days, later ones in a ring of years, and those after all
+/// years in a heap. A year is as long as the ring of days. Its events are distributed to its days when its first day is
+/// opened. So an event is moved at most twice, which takes O(1), or O(log n) if it was in the heap.
 final class Calendar implements BucketRing.Consumer {
     private static final int SIZE_MIN = 64;
 
@@ -15,14 +13,12 @@ final class Calendar implements BucketRing.Consumer {
     private long day;
     private long year;
 
-    /**
-     * A calendar without an open day. Its first day contains {@code nowNanos}.
-     *
-     * @param dayShift a day has 2<sup>dayShift</sup> ns
-     * @param daysBits a year has 2<sup>daysBits</sup> days, and there are as many years; at least 6, and with
-     *     {@code dayShift} at most {@link Entry#OFFSET_BITS}
-     * @param size the number of pending events
-     */
+    /// A calendar without an open day. Its first day contains `nowNanos`.
+    ///
+    /// @param dayShift a day has 2<sup>dayShift</sup> ns
+    /// @param daysBits a year has 2<sup>daysBits</sup> days, and there are as many years; at least 6, and with
+    ///     `dayShift` at most [Entry#OFFSET_BITS]
+    /// @param size the number of pending events
     Calendar(long nowNanos, int dayShift, int daysBits, int size) {
         this.days = new BucketRing(dayShift, 1 << daysBits, size);
         this.years = new BucketRing(dayShift + daysBits, 1 << daysBits, 0);
@@ -36,12 +32,12 @@ final class Calendar implements BucketRing.Consumer {
         return days.shift();
     }
 
-    /** Whether the calendar suits a number of events. */
+    /// Whether the calendar suits a number of events.
     boolean fits(int events) {
         return events / 2 <= Math.max(size, SIZE_MIN) && events >= size / 8;
     }
 
-    /** Adds an event. Returns false, and adds nothing, if its day has been opened. */
+    /// Adds an event. Returns false, and adds nothing, if its day has been opened.
     boolean add(long timeNanos, int slot) {
         long ahead = (timeNanos >>> days.shift()) - day;
         if (ahead <= 0) {
@@ -63,7 +59,7 @@ final class Calendar implements BucketRing.Consumer {
         }
     }
 
-    /** Opens the next day with an event. There must be one. */
+    /// Opens the next day with an event. There must be one.
     void openDay(Bottom bottom) {
         long next = days.nextAfter(day);
         if (next < 0 || yearOf(next) != year) {
@@ -74,11 +70,9 @@ final class Calendar implements BucketRing.Consumer {
         days.drain(day, bottom);
     }
 
-    /**
-     * Opens the next year with an event.
-     *
-     * @param nextDay the next day in the ring of days with an event, or -1
-     */
+    /// Opens the next year with an event.
+    ///
+    /// @param nextDay the next day in the ring of days with an event, or -1
     private void openYear(long nextDay) {
         long next = years.nextAfter(year);
         if (nextDay >= 0 && (next < 0 || yearOf(nextDay) < next)) {
@@ -107,7 +101,7 @@ final class Calendar implements BucketRing.Consumer {
         }
     }
 
-    /** Moves all events to another calendar, which must not have opened their days. */
+    /// Moves all events to another calendar, which must not have opened their days.
     void moveTo(Calendar other) {
         days.drainAfter(day, other);
         years.drainAfter(year, other);

@@ -2,23 +2,19 @@ package dsim.sim.queue;
 
 import java.util.Arrays;
 
-/**
- * Sorts entries as numbers: in O(n) if they are distributed evenly, as the events of a day usually are, else in O(n log
- * n). A pass of counting sort by the leading bits leaves little work for an insertion sort. It has no mispredicted
- * branches, while insertion or merging alone has at least one per entry.
- */
+/// Sorts entries as numbers: in O(n) if they are distributed evenly, as the events of a day usually are, else in O(n
+/// log n). A pass of counting sort by the leading bits leaves little work for an insertion sort. It has no mispredicted
+/// branches, while insertion or merging alone has at least one per entry.
 final class EntrySort {
     private static final int FEW = 24;
     private static final int DIGIT_BITS_MAX = 17;
 
-    /** For each digit, first the number of entries, then the position of the next entry. All 0 between sorts. */
+    /// For each digit, first the number of entries, then the position of the next entry. All 0 between sorts.
     private int[] positions = new int[2 * FEW];
 
-    /**
-     * Sorts {@code source[0..n)} into {@code target[at..at+n)}.
-     *
-     * @return whether two entries may have the same offset: never false if any have
-     */
+    /// Sorts `source[0..n)` into `target[at..at+n)`.
+    ///
+    /// @return whether two entries may have the same offset: never false if any have
     boolean sort(long[] source, int n, long[] target, int at) {
         if (n > FEW) {
             spread(source, n, target, at);
@@ -58,10 +54,8 @@ final class EntrySort {
         Arrays.fill(next, 0, digits, 0);
     }
 
-    /**
-     * Insertion sort, replaced by a general sort if it takes too long. It also finds equal offsets, since they look
-     * like entries in the wrong order.
-     */
+    /// Insertion sort, replaced by a general sort if it takes too long. It also finds equal offsets, since they look
+    /// like entries in the wrong order.
     private static boolean finish(long[] entries, int from, int to) {
         boolean ties = false;
         int movesLeft = FEW / 2 * (to - from);

@@ -2,10 +2,10 @@ package dsim.sim.queue;
 
 import java.util.Arrays;
 
-/** A 4-ary heap of events by time. */
+/// A 4-ary heap of events by time.
 final class EventHeap {
 
-    /** The order of slots that are due at the same time. */
+    /// The order of slots that are due at the same time.
     interface Ties {
         boolean before(int a, int b);
     }

@@ -3,7 +3,7 @@ package dsim.sim.socket;
 import dsim.actor.Address;
 import dsim.codec.Transport;
 
-/** A socket that has a port. */
+/// A socket that has a port.
 final class Binding {
 
     final Host host;
@@ -14,13 +14,13 @@ final class Binding {
     final Host.Family family;
     boolean isListening;
 
-    /** The buffer sizes of this socket, or of the connections that it accepts. */
+    /// The buffer sizes of this socket, or of the connections that it accepts.
     SocketBuffers buffers = SocketBuffers.DEFAULT;
 
     KeepAlive.Options keepAlive = KeepAlive.Options.OFF;
     long userTimeoutNanos;
 
-    /** The memory of the datagrams that it has not read. */
+    /// The memory of the datagrams that it has not read.
     private int usedBytes;
 
     Binding(Host host, int socket, Transport.Kind kind, Address local, Host.Reuse reuse, Host.Family family) {
@@ -32,7 +32,7 @@ final class Binding {
         this.family = family;
     }
 
-    /** Takes room for a datagram, if there is enough. An empty buffer takes one of any size. */
+    /// Takes room for a datagram, if there is enough. An empty buffer takes one of any size.
     boolean reserve(int datagramBytes) {
         int needed = SocketBuffers.memoryOf(datagramBytes);
         boolean fits = usedBytes == 0 || usedBytes + needed <= buffers.datagramBytes();
@@ -48,7 +48,7 @@ final class Binding {
         return local.host().equals(Ipv4.ANY);
     }
 
-    /** Whether it takes a datagram or a connection request that has reached its node under an address. */
+    /// Whether it takes a datagram or a connection request that has reached its node under an address.
     boolean accepts(String ip) {
         boolean isAddressed = isWildcard() || local.host().equals(ip) || (isExternal(ip) && isExternal(local.host()));
         return isAddressed && (isListening || kind == Transport.Kind.DATAGRAM);
@@ -62,7 +62,7 @@ final class Binding {
         return family == Host.Family.BOTH || (family == Host.Family.IPV4) == (other == Host.Family.IPV4);
     }
 
-    /** Whether it keeps a later socket from binding the same port. */
+    /// Whether it keeps a later socket from binding the same port.
     boolean excludes(Binding later) {
         boolean overlaps = (isWildcard() || later.isWildcard() || local.equals(later.local))
                 && (serves(later.family) || later.serves(family));
@@ -71,7 +71,7 @@ final class Binding {
         return overlaps && !isShared && reuse != Host.Reuse.IMPLICIT && host.sharesMachineWith(later.host);
     }
 
-    /** The source address of what it sends to an address. */
+    /// The source address of what it sends to an address.
     Address source(Address to) {
         if (!isWildcard() && !Ipv4.isGroup(local.host())) {
             return local;

@@ -5,22 +5,18 @@ import dsim.network.DropReason;
 import dsim.sim.tcp.Write;
 import java.util.Optional;
 
-/**
- * A write on a socket, and the pieces in which the peer gets it. Many programs rely on what loopback does: a write of
- * up to 64 KiB comes in one piece, unless the receive buffer is too small or the line too slow. A larger one comes as
- * it arrives.
- */
+/// A write on a socket, and the pieces in which the peer gets it. Many programs rely on what loopback does: a write of
+/// up to 64 KiB comes in one piece, unless the receive buffer is too small or the line too slow. A larger one comes as
+/// it arrives.
 final class DataWrite extends Write {
 
     private static final int WHOLE_BYTES_MAX = 64 << 10;
 
-    /** A piece collects the segments of this time, since each piece costs a step of the receiving process. */
+    /// A piece collects the segments of this time, since each piece costs a step of the receiving process.
     private static final long PIECE_NANOS = 10_000_000;
 
-    /**
-     * How long the first bytes of a smaller write wait for the others, so that a read does not time out while data
-     * arrives.
-     */
+    /// How long the first bytes of a smaller write wait for the others, so that a read does not time out while data
+    /// arrives.
     private static final long HELD_NANOS = 100_000_000;
 
     private final Packet packet;
@@ -31,7 +27,7 @@ final class DataWrite extends Write {
     private int handedOver;
     private boolean isCollecting;
 
-    /** To be created within {@link Kernel#send}. */
+    /// To be created within [Kernel#send].
     DataWrite(Packet packet, Kernel kernel, TcpEndpoint sender) {
         super(packet.id(), packet.bytes().size(), kernel.postponeFaults());
         this.packet = packet;

@@ -9,10 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The nodes of a run with what their sockets share: names, ports and the kernel. */
+/// The nodes of a run with what their sockets share: names, ports and the kernel.
 public final class Hosts {
 
-    /** How long it takes to learn that no node has an address. */
+    /// How long it takes to learn that no node has an address.
     static final long LOCAL_NANOS = 100_000;
 
     final Kernel kernel;
@@ -25,12 +25,10 @@ public final class Hosts {
         this.kernel = kernel;
     }
 
-    /**
-     * Adds a node.
-     *
-     * @param aliases see {@link HostPlan#names}
-     * @param random chooses its ephemeral ports
-     */
+    /// Adds a node.
+    ///
+    /// @param aliases see [HostPlan#names]
+    /// @param random chooses its ephemeral ports
     public Host add(Address node, ImmutableList<String> aliases, Rng random) {
         ImmutableSet.Builder<String> ips = ImmutableSet.builder();
         if (!aliases.isEmpty()) {
@@ -48,7 +46,7 @@ public final class Hosts {
         return Optional.ofNullable(byNode.get(name));
     }
 
-    /** The node to which a packet for an address travels. */
+    /// The node to which a packet for an address travels.
     Optional<Host> route(Host from, Transport.Kind kind, Address to) {
         return ports.route(from, kind, to).or(() -> from.has(to.host()) ? Optional.empty() : names.owner(to.host()));
     }

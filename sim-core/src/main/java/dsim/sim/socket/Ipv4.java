@@ -2,7 +2,7 @@ package dsim.sim.socket;
 
 import java.util.regex.Pattern;
 
-/** IPv4 addresses as texts. */
+/// IPv4 addresses as texts.
 public final class Ipv4 {
 
     public static final String LOOPBACK = "127.0.0.1";
@@ -22,12 +22,12 @@ public final class Ipv4 {
         return ip.startsWith("127.");
     }
 
-    /** Whether it is a multicast or broadcast address. */
+    /// Whether it is a multicast or broadcast address.
     static boolean isGroup(String ip) {
         return GROUP.matcher(ip).matches();
     }
 
-    /** An address in 10.0.0.0/8 for a hash. */
+    /// An address in 10.0.0.0/8 for a hash.
     static String of(long hash) {
         return "10." + (hash >>> 56) + "." + (hash >>> 48 & 0xff) + "." + (1 + Math.floorMod(hash, 254));
     }

@@ -3,25 +3,22 @@ package dsim.sim.socket;
 import dsim.actor.Address;
 import dsim.random.Mix;
 
-/**
- * The keep-alive timer of one side of a TCP connection, as in Linux. After a time of silence it sends probes, and it
- * ends the connection if none of them is answered.
- *
- * <p>Probes of a healthy connection would keep a run from ever becoming quiescent. So the timer only runs from a call
- * of {@link #suspect} until a probe is answered. At other times, each probe that would have been due counts as
- * answered.
- */
+/// The keep-alive timer of one side of a TCP connection, as in Linux. After a time of silence it sends probes, and it
+/// ends the connection if none of them is answered.
+///
+/// Probes of a healthy connection would keep a run from ever becoming quiescent. So the timer only runs from a call of
+/// [#suspect] until a probe is answered. At other times, each probe that would have been due counts as answered.
 final class KeepAlive {
 
     private static final long SECOND = 1_000_000_000L;
     private static final long NEVER = -1;
 
-    /** The values of {@code SO_KEEPALIVE}, {@code TCP_KEEPIDLE}, {@code TCP_KEEPINTVL} and {@code TCP_KEEPCNT}. */
+    /// The values of `SO_KEEPALIVE`, `TCP_KEEPIDLE`, `TCP_KEEPINTVL` and `TCP_KEEPCNT`.
     record Options(boolean isOn, long idleNanos, long intervalNanos, int probes) {
 
         static final Options OFF = of(false, 0, 0, 0);
 
-        /** Takes the default of Linux for each number that is not positive. */
+        /// Takes the default of Linux for each number that is not positive.
         static Options of(boolean isOn, int idleSeconds, int intervalSeconds, int probes) {
             return new Options(
                     isOn,
@@ -35,10 +32,10 @@ final class KeepAlive {
 
         boolean isOpen();
 
-        /** The time since which all sent data has been acknowledged. Linux sends no probes while it repeats data. */
+        /// The time since which all sent data has been acknowledged. Linux sends no probes while it repeats data.
         long idleSince();
 
-        /** The value of {@code TCP_USER_TIMEOUT}; 0 if it is not set. */
+        /// The value of `TCP_USER_TIMEOUT`; 0 if it is not set.
         long userTimeoutNanos();
 
         void probe(long id);
@@ -56,7 +53,7 @@ final class KeepAlive {
     private long dueAt = NEVER;
     private int unanswered;
 
-    /** The end of the trouble that was reported since the latest probe. */
+    /// The end of the trouble that was reported since the latest probe.
     private long suspectUntil = NEVER;
 
     KeepAlive(Options options, Kernel kernel, Address node, int socket, Connection connection) {
@@ -68,7 +65,7 @@ final class KeepAlive {
         this.heardAt = kernel.now();
     }
 
-    /** Starts the timer, unless the trouble ends before the next probe is due. */
+    /// Starts the timer, unless the trouble ends before the next probe is due.
     void suspect(long untilNanos) {
         suspectUntil = untilNanos;
         if (dueAt == NEVER && kernel.now() < untilNanos) {
@@ -101,12 +98,12 @@ final class KeepAlive {
         kernel.schedule(nanos, node, id(), this::onTimer);
     }
 
-    /** Probes have ids of their own, so that they do not change the fate of other packets. */
+    /// Probes have ids of their own, so that they do not change the fate of other packets.
     private long id() {
         return Mix.finish(Mix.step(Mix.step(node.key(), socket), kernel.now()));
     }
 
-    /** As in Linux, a user timeout takes the place of the number of probes. */
+    /// As in Linux, a user timeout takes the place of the number of probes.
     private boolean hasWaitedEnough() {
         long limit = connection.userTimeoutNanos();
         return limit > 0 ? unanswered > 0 && kernel.now() - silentSince() >= limit : unanswered >= options.probes;

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The name service of a run. An address is derived from its name, so that removing a node does not change the others.
- */
+/// The name service of a run. An address is derived from its name, so that removing a node does not change the others.
 final class NameTable {
 
     private final Map<String, String> addresses = new LinkedHashMap<>();
@@ -21,9 +19,7 @@ final class NameTable {
         addresses.put("localhost", Ipv4.LOOPBACK);
     }
 
-    /**
-     * Registers names of one machine, and returns their address: the first that is among them or known, or a new one.
-     */
+    /// Registers names of one machine, and returns their address: the first that is among them or known, or a new one.
     String register(List<String> names) {
         String ip = names.stream()
                 .flatMap(name -> resolve(name).stream())
@@ -53,7 +49,7 @@ final class NameTable {
         return ImmutableMap.copyOf(addresses);
     }
 
-    /** The first node that has an address. */
+    /// The first node that has an address.
     Optional<Host> owner(String ip) {
         return Optional.ofNullable(owners.get(ip));
     }

@@ -9,7 +9,7 @@ import dsim.trace.Payload;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** The transport of programs, for exports: the frame of a message is its bytes. */
+/// The transport of programs, for exports: the frame of a message is its bytes.
 public record PayloadTransport() implements Transport<Payload>, Codec<Payload> {
 
     @Override

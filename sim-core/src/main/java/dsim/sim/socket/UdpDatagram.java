@@ -11,10 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * A datagram from its socket to its receivers. A broadcast or multicast is one message for each socket that has the
- * port.
- */
+/// A datagram from its socket to its receivers. A broadcast or multicast is one message for each socket that has the
+/// port.
 record UdpDatagram(Binding sender, Address to, Object message, ByteString bytes) {
 
     private static final Transport.Kind UDP = Transport.Kind.DATAGRAM;
@@ -93,7 +91,7 @@ record UdpDatagram(Binding sender, Address to, Object message, ByteString bytes)
         }
     }
 
-    /** Answers with ICMP "port unreachable". */
+    /// Answers with ICMP "port unreachable".
     private void refuse(Packet packet, long atNanos) {
         kernel().schedule(atNanos, packet.from(), packet.id(), () -> {
             if (sender.host.isOpen(sender)) {

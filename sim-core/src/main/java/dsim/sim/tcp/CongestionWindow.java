@@ -1,13 +1,11 @@
 package dsim.sim.tcp;
 
-/**
- * How many segments a sender may have in flight, by the rules of TCP Reno.
- *
- * <p>Sources: RFC 5681, with the first window of RFC 6928, and RFC 2861 for senders that do not use their window.
- *
- * <p>While a sender has nothing to send, its congestion window is halved once per retransmission timeout, down to 10
- * segments.
- */
+/// How many segments a sender may have in flight, by the rules of TCP Reno.
+///
+/// Sources: RFC 5681, with the first window of RFC 6928, and RFC 2861 for senders that do not use their window.
+///
+/// While a sender has nothing to send, its congestion window is halved once per retransmission timeout, down to 10
+/// segments.
 final class CongestionWindow {
 
     static final int FIRST = 10;
@@ -15,42 +13,40 @@ final class CongestionWindow {
 
     private double size = FIRST;
 
-    /** Below it, the window doubles with each round trip (slow start). From there on, it grows by one segment. */
+    /// Below it, the window doubles with each round trip (slow start). From there on, it grows by one segment.
     private double threshold = LARGEST;
 
     private long transmissions;
 
-    /**
-     * The first transmission after the last reduction. That reduction already accounts for the fate of earlier
-     * segments.
-     */
+    /// The first transmission after the last reduction. That reduction already accounts for the fate of earlier
+    /// segments.
     private long reducedAt;
 
-    /** The most segments that a transfer has had in flight since then. */
+    /// The most segments that a transfer has had in flight since then.
     private int mostInFlight;
 
     boolean isFull(int inFlight) {
         return inFlight >= (int) size;
     }
 
-    /** Returns the number of this transmission. */
+    /// Returns the number of this transmission.
     long onTransmission() {
         return transmissions++;
     }
 
-    /** The sender has had more to send than a single segment that could leave at once. */
+    /// The sender has had more to send than a single segment that could leave at once.
     void onTransfer(int inFlight) {
         mostInFlight = Math.max(mostInFlight, inFlight);
     }
 
-    /** The window grows only if the sender has a use for it. */
+    /// The window grows only if the sender has a use for it.
     void onAcknowledgement(long transmission, boolean hasMoreToSend) {
         if (transmission >= reducedAt && (hasMoreToSend || size < 2 * mostInFlight)) {
             size = Math.min(LARGEST, size + (size < threshold ? 1 : 1 / size));
         }
     }
 
-    /** Halves the window, once for each round trip with losses. */
+    /// Halves the window, once for each round trip with losses.
     void onLoss(long transmission) {
         if (transmission >= reducedAt) {
             threshold = Math.max(2, size / 2);
@@ -58,7 +54,7 @@ final class CongestionWindow {
         }
     }
 
-    /** Nothing gets through: slow start begins again with one segment. */
+    /// Nothing gets through: slow start begins again with one segment.
     void onTimeout(boolean isFirstInARow) {
         if (isFirstInARow) {
             threshold = Math.max(2, size / 2);
@@ -70,7 +66,7 @@ final class CongestionWindow {
         return size > FIRST;
     }
 
-    /** Halves a window that has grown, once for each timeout that would fit into a pause of the sender. */
+    /// Halves a window that has grown, once for each timeout that would fit into a pause of the sender.
     void onPause(long timeouts) {
         if (timeouts > 0) {
             threshold = Math.max(threshold, 0.75 * size);

@@ -12,83 +12,77 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One direction of a TCP connection. Its writes pass the network in segments, as fast as three limits allow: the
- * {@link CongestionWindow}, the buffers, and the rate of the lines.
- *
- * <p>The network says at once whether and when a segment arrives. The sender acts on that only when a real one could:
- * at the acknowledgement, at the acknowledgement of a later segment, or at a timeout. Acknowledgements are never lost
- * and use no bandwidth, so they are times, not packets. The flow wakes up for one only if it waits for it. Model and
- * limits: {@code docs/network.md}.
- *
- * <p>Each transfer keeps only two segments in the network's queue, so several transfers share the bandwidth between
- * them. If the link is cut, bytes that have not left the sender yet do not get through.
- *
- * <p>While the window is full, small writes wait and are combined into larger segments.
- *
- * <p>The faults {@code lose} and {@code delay} affect only the first segment of a message, and only when it is first
- * sent. For other faults, the report counts the affected segments.
- *
- * <p>The model follows Reno:
- *
- * <ul>
- *   <li>Handshake. Connecting takes one round trip. If the SYN or its answer is lost, it is sent again after 1 s, 2 s,
- *       4 s and so on.
- *   <li>Window. The window is the number of segments that may be unacknowledged at once. A new connection starts with a
- *       window of 10 segments.
- *   <li>Slow start. As long as the sender has enough data to fill its window, the window doubles with each round trip.
- *       After the first loss, the window grows by only one segment per round trip.
- *   <li>Loss. The sender repeats a lost segment as soon as a later segment is acknowledged. After a loss, the sender
- *       also halves its window, at most once per round trip.
- *   <li>Timeout. If a segment is lost and no later segment arrives, the sender times out after one round trip plus 200
- *       ms. The sender then starts again with a window of one segment. With each further timeout, the sender waits
- *       twice as long, up to 120 s.
- * </ul>
- *
- * <p>Unlike a real sender, this sender knows which segments are lost. It therefore never repeats a segment that is only
- * late or out of order.
- */
+/// One direction of a TCP connection. Its writes pass the network in segments, as fast as three limits allow: the
+/// [CongestionWindow], the buffers, and the rate of the lines.
+///
+/// The network says at once whether and when a segment arrives. The sender acts on that only when a real one could: at
+/// the acknowledgement, at the acknowledgement of a later segment, or at a timeout. Acknowledgements are never lost and
+/// use no bandwidth, so they are times, not packets. The flow wakes up for one only if it waits for it. Model and
+/// limits: `docs/network.md`.
+///
+/// Each transfer keeps only two segments in the network's queue, so several transfers share the bandwidth between them.
+/// If the link is cut, bytes that have not left the sender yet do not get through.
+///
+/// While the window is full, small writes wait and are combined into larger segments.
+///
+/// The faults `lose` and `delay` affect only the first segment of a message, and only when it is first sent. For other
+/// faults, the report counts the affected segments.
+///
+/// The model follows Reno:
+///
+/// - Handshake. Connecting takes one round trip. If the SYN or its answer is lost, it is sent again after 1 s, 2 s, 4 s
+///   and so on.
+/// - Window. The window is the number of segments that may be unacknowledged at once. A new connection starts with a
+///   window of 10 segments.
+/// - Slow start. As long as the sender has enough data to fill its window, the window doubles with each round trip.
+///   After the first loss, the window grows by only one segment per round trip.
+/// - Loss. The sender repeats a lost segment as soon as a later segment is acknowledged. After a loss, the sender also
+///   halves its window, at most once per round trip.
+/// - Timeout. If a segment is lost and no later segment arrives, the sender times out after one round trip plus 200 ms.
+///   The sender then starts again with a window of one segment. With each further timeout, the sender waits twice as
+///   long, up to 120 s.
+///
+/// Unlike a real sender, this sender knows which segments are lost. It therefore never repeats a segment that is only
+/// late or out of order.
 public final class Flow {
 
-    /** The size to which Linux lets a send buffer grow ({@code tcp_wmem}). */
+    /// The size to which Linux lets a send buffer grow (`tcp_wmem`).
     public static final int SEND_BUFFER_BYTES = 4 << 20;
 
-    /** The smallest buffer: two segments. */
+    /// The smallest buffer: two segments.
     public static final int BUFFER_BYTES_MIN = 2 * Segment.BYTES_MAX;
 
-    /**
-     * At most this many segments wait for a line, as with Linux's small queues. The others stay here, so that flows
-     * take turns.
-     */
+    /// At most this many segments wait for a line, as with Linux's small queues. The others stay here, so that flows
+    /// take turns.
     private static final int QUEUED_MAX = 2;
 
     private static final Comparator<Segment> FIRST_BYTES_FIRST = Comparator.<Segment>comparingLong(
                     segment -> segment.end)
             .thenComparingLong(segment -> segment.completeWrites);
 
-    /** The services that a flow needs from its connection and from the simulation. */
+    /// The services that a flow needs from its connection and from the simulation.
     public interface Connection {
 
         long now();
 
-        /** Schedules a task. The key orders the tasks of one instant. */
+        /// Schedules a task. The key orders the tasks of one instant.
         void schedule(long atNanos, long key, Runnable task);
 
-        /** How long the sender tries while nothing gets through. */
+        /// How long the sender tries while nothing gets through.
         long patienceNanos();
 
-        /** Whether the receiver wants the first bytes of a write before it is complete. */
+        /// Whether the receiver wants the first bytes of a write before it is complete.
         boolean readsParts();
 
-        /** Whether the sending side has failed. */
+        /// Whether the sending side has failed.
         boolean isOver();
 
         void onRetransmission();
 
-        /** The sender has given up. */
+        /// The sender has given up.
         void onTimeout();
 
-        /** The sender has bytes for which the receiver has no room. */
+        /// The sender has bytes for which the receiver has no room.
         default void onWindowClosed() {}
     }
 
@@ -101,13 +95,13 @@ public final class Flow {
     private final SendQueue unsent = new SendQueue();
     private final Reassembly receiver;
 
-    /** Transmitted, and neither acknowledged nor known to be lost, in the order of transmission. */
+    /// Transmitted, and neither acknowledged nor known to be lost, in the order of transmission.
     private final ArrayDeque<Segment> inFlight = new ArrayDeque<>(1);
 
-    /** The sent segments that still wait in the queue of a line. */
+    /// The sent segments that still wait in the queue of a line.
     private final List<Segment> queued = new ArrayList<>();
 
-    /** The number of those that will not arrive. */
+    /// The number of those that will not arrive.
     private int unnoticedLosses;
 
     private final TreeSet<Segment> toRepeat = new TreeSet<>(FIRST_BYTES_FIRST);
@@ -118,19 +112,19 @@ public final class Flow {
     private long giveUpAt = NEVER;
     private long wakeUpAt = NEVER;
 
-    /** Orders the wake-up among other events of its instant. */
+    /// Orders the wake-up among other events of its instant.
     private long key;
 
     private int sendBuffer = SEND_BUFFER_BYTES;
     private int receiveBuffer = Integer.MAX_VALUE;
 
-    /** The number of bytes in the flow that the receiver has read or has room for. */
+    /// The number of bytes in the flow that the receiver has read or has room for.
     private long receivable = Long.MAX_VALUE;
 
-    /** The writer that waits for room in the send buffer. */
+    /// The writer that waits for room in the send buffer.
     private @Nullable Runnable onRoom;
 
-    /** A flow between the nodes with these indexes. */
+    /// A flow between the nodes with these indexes.
     public Flow(Network network, int from, int to, Connection connection) {
         this.network = network;
         this.from = from;
@@ -139,7 +133,7 @@ public final class Flow {
         this.receiver = new Reassembly(connection);
     }
 
-    /** Counts a segment as in flight that was sent before this flow was created. */
+    /// Counts a segment as in flight that was sent before this flow was created.
     void awaitAcknowledgement(long atNanos) {
         if (atNanos > connection.now()) {
             Segment earlier = new Segment(0, 0, 0, 0, Optional.empty());
@@ -151,7 +145,7 @@ public final class Flow {
 
     // ---- sending
 
-    /** Takes a write, also if the send buffer has no {@link #room} for it. */
+    /// Takes a write, also if the send buffer has no [#room] for it.
     public void write(Write write) {
         takeAcknowledgements();
         if (inFlight.isEmpty() && window.hasGrown()) {
@@ -279,7 +273,7 @@ public final class Flow {
         }
     }
 
-    /** A cut that has begun while a segment waited for its line drops it. */
+    /// A cut that has begun while a segment waited for its line drops it.
     private boolean tryToLeave(Segment segment) {
         if (segment.leavesAt > connection.now()) {
             return false;
@@ -291,7 +285,7 @@ public final class Flow {
         return true;
     }
 
-    /** Takes those that have arrived by now. Each also shows that the segments before it without one are lost. */
+    /// Takes those that have arrived by now. Each also shows that the segments before it without one are lost.
     private void takeAcknowledgements() {
         queued.removeIf(this::tryToLeave);
         for (Segment arrived = firstArriving();
@@ -344,7 +338,7 @@ public final class Flow {
         return Math.min(giveUpAt, silentSince() + timeoutNanos(inFlight.element().id));
     }
 
-    /** The sender makes a last attempt when its patience ends. */
+    /// The sender makes a last attempt when its patience ends.
     private void onTimeout() {
         if (silentSince() >= giveUpAt) {
             end(/* hasTimedOut= */ true);
@@ -358,7 +352,7 @@ public final class Flow {
         }
     }
 
-    /** Sends nothing more. Segments that are already in the network still arrive. */
+    /// Sends nothing more. Segments that are already in the network still arrive.
     public void abort() {
         end(/* hasTimedOut= */ false);
     }
@@ -383,13 +377,13 @@ public final class Flow {
         }
     }
 
-    /** The free bytes of the send buffer, which holds each byte until it is acknowledged. */
+    /// The free bytes of the send buffer, which holds each byte until it is acknowledged.
     public int room() {
         takeAcknowledgements();
         return (int) Math.max(0, freeBytes());
     }
 
-    /** The time since which no segment has been waiting for its acknowledgement; the present time if one is waiting. */
+    /// The time since which no segment has been waiting for its acknowledgement; the present time if one is waiting.
     public long idleSince() {
         takeAcknowledgements();
         return inFlight.isEmpty() ? lastAcknowledgedAt : connection.now();
@@ -399,15 +393,13 @@ public final class Flow {
         return sendBuffer - (unsent.written() - acknowledgedBytes);
     }
 
-    /** Runs a task once a third of the send buffer is free, as Linux wakes a writer. */
+    /// Runs a task once a third of the send buffer is free, as Linux wakes a writer.
     public void awaitRoom(Runnable writer) {
         onRoom = writer;
         wakeUpAt(connection.now());
     }
 
-    /**
-     * The receiver has read so many bytes in all, from a buffer of this size. A sender that waits for it is notified.
-     */
+    /// The receiver has read so many bytes in all, from a buffer of this size. A sender that waits for it is notified.
     public void setReceiveWindow(long readBytes, int bufferBytes) {
         boolean wasClosed = !unsent.isEmpty() && !buffersHoldNextSegment();
         receivable = readBytes + bufferBytes;
@@ -417,20 +409,18 @@ public final class Flow {
         }
     }
 
-    /** Whether a writer waits for room that only a read of the receiver can make. */
+    /// Whether a writer waits for room that only a read of the receiver can make.
     public boolean isStalled() {
         return onRoom != null && unsent.nextEnd() > receivable;
     }
 
-    /**
-     * The first byte for which the receiver has no room, if that holds up the next segment, or else 0. Later writes do
-     * not change it.
-     */
+    /// The first byte for which the receiver has no room, if that holds up the next segment, or else 0. Later writes do
+    /// not change it.
     public long blockedAtByte() {
         return !unsent.isEmpty() && unsent.nextEnd() > receivable ? receivable + 1 : 0;
     }
 
-    /** Whether all that was written can arrive although the receiver reads nothing more. */
+    /// Whether all that was written can arrive although the receiver reads nothing more.
     public boolean fitsReceiveWindow() {
         return unsent.written() <= receivable;
     }

@@ -2,19 +2,17 @@ package dsim.sim.tcp;
 
 import java.util.ArrayDeque;
 
-/**
- * The receiving end of a flow: it delivers the writes in order. The time of arrival is known when a segment leaves, so
- * an event is needed only where there is something to deliver.
- */
+/// The receiving end of a flow: it delivers the writes in order. The time of arrival is known when a segment leaves, so
+/// an event is needed only where there is something to deliver.
 final class Reassembly {
 
     private final Flow.Connection connection;
     private final ArrayDeque<Write> undelivered = new ArrayDeque<>(1);
 
-    /** The segments from the first one that is not on its way, in the order of their bytes. */
+    /// The segments from the first one that is not on its way, in the order of their bytes.
     private final ArrayDeque<Segment> incomplete = new ArrayDeque<>(1);
 
-    /** The segments before those have all arrived at this time, and complete so many writes. */
+    /// The segments before those have all arrived at this time, and complete so many writes.
     private long inOrderAt;
 
     private long completeWrites;
@@ -32,7 +30,7 @@ final class Reassembly {
         incomplete.add(segment);
     }
 
-    /** A segment has left and will arrive. It may close a gap, behind which others wait. */
+    /// A segment has left and will arrive. It may close a gap, behind which others wait.
     void onItsWay(Segment segment) {
         segment.isOnItsWay = true;
         while (!incomplete.isEmpty() && incomplete.element().isOnItsWay) {
@@ -56,7 +54,7 @@ final class Reassembly {
         arrivedBytes = Math.max(arrivedBytes, segment.end);
     }
 
-    /** Reports the writes that are not on their way as lost. */
+    /// Reports the writes that are not on their way as lost.
     void abandon(boolean hasTimedOut) {
         incomplete.clear();
         ArrayDeque<Write> lost = new ArrayDeque<>();

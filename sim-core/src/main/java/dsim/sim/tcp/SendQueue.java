@@ -4,7 +4,7 @@ import dsim.random.Mix;
 import java.util.ArrayDeque;
 import java.util.Optional;
 
-/** The writes that wait at the sender. It cuts large ones into segments, and packs small ones together. */
+/// The writes that wait at the sender. It cuts large ones into segments, and packs small ones together.
 final class SendQueue {
 
     private final ArrayDeque<Write> unsent = new ArrayDeque<>(1);
@@ -23,20 +23,18 @@ final class SendQueue {
         return unsent.isEmpty();
     }
 
-    /** The number of bytes that were added. */
+    /// The number of bytes that were added.
     long written() {
         return written;
     }
 
-    /** The number of bytes in the flow up to the end of the next segment, at most. */
+    /// The number of bytes in the flow up to the end of the next segment, at most.
     long nextEnd() {
         return Math.min(written, sent + Segment.BYTES_MAX);
     }
 
-    /**
-     * Takes the next segment. A message with faults of its own begins a new one, so that they spare the messages
-     * before.
-     */
+    /// Takes the next segment. A message with faults of its own begins a new one, so that they spare the messages
+    /// before.
     Segment take() {
         long start = sent;
         long end = nextEnd();

@@ -22,17 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The {@code bookTicker} streams of Binance's spot market. Source: "WebSocket Streams" in binance-spot-api-docs.
- *
- * <p>Binance writes ETH/BTC as {@code ETHBTC}, which no rule can split. So the codec remembers the pairs that it has
- * asked for.
- */
+/// The `bookTicker` streams of Binance's spot market. Source: "WebSocket Streams" in binance-spot-api-docs.
+///
+/// Binance writes ETH/BTC as `ETHBTC`, which no rule can split. So the codec remembers the pairs that it has asked for.
 final class BinanceCodec extends ExchangeCodec {
 
     private static final int STREAMS_MAX = 1024;
 
-    /** Binance silently ignores a request of more than about 4,096 bytes. */
+    /// Binance silently ignores a request of more than about 4,096 bytes.
     private static final int STREAM_BYTES_MAX = 3900;
 
     private final Map<String, Pair> bySymbol = new HashMap<>();

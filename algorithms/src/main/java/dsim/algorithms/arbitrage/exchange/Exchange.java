@@ -7,12 +7,12 @@ import dsim.algorithms.pricefeed.market.Pair;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The exchanges whose public prices dsim can read. Recordings depend on the fees and on the usual pairs. */
+/// The exchanges whose public prices dsim can read. Recordings depend on the fees and on the usual pairs.
 public enum Exchange {
     KRAKEN("Kraken", "wss://ws.kraken.com/v2", 0.008),
     BINANCE("Binance", "wss://data-stream.binance.vision/stream", 0.001);
 
-    /** Well-known national currencies and stablecoins. */
+    /// Well-known national currencies and stablecoins.
     private static final ImmutableSet<String> STABLE =
             ImmutableSet.of("USD", "EUR", "GBP", "CHF", "CAD", "AUD", "JPY", "USDT", "USDC", "DAI", "PYUSD");
 
@@ -33,7 +33,7 @@ public enum Exchange {
         };
     }
 
-    /** The path in the URL of the real exchange, such as {@code /v2}. */
+    /// The path in the URL of the real exchange, such as `/v2`.
     String usualPath() {
         return url.substring(url.indexOf('/', "wss://".length()));
     }
@@ -42,23 +42,21 @@ public enum Exchange {
         return title;
     }
 
-    /** The share of each trade that a new account pays. */
+    /// The share of each trade that a new account pays.
     public double takerFee() {
         return takerFee;
     }
 
-    /** Whether a pair really costs less than the {@link #takerFee} that dsim charges. */
+    /// Whether a pair really costs less than the [#takerFee] that dsim charges.
     boolean hasLowerFee(Pair pair) {
         return this == KRAKEN
                 && STABLE.contains(pair.base().toString())
                 && STABLE.contains(pair.in().toString());
     }
 
-    /**
-     * The parameters that the argument of {@code live arbitrage} stands for; none if it is the address of a price feed.
-     *
-     * @throws IllegalArgumentException if the argument is neither an address, nor a URL, nor the name of an exchange
-     */
+    /// The parameters that the argument of `live arbitrage` stands for; none if it is the address of a price feed.
+    ///
+    /// @throws IllegalArgumentException if the argument is neither an address, nor a URL, nor the name of an exchange
     public static ImmutableMap<String, String> parametersOf(String argument) {
         if (argument.contains(":")) {
             return argument.contains("/") ? ImmutableMap.of("url", argument) : ImmutableMap.of();

@@ -26,39 +26,33 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The client's side of an exchange's protocol: JSON objects on a WebSocket. Unknown fields and unknown types of
- * messages are ignored.
- */
+/// The client's side of an exchange's protocol: JSON objects on a WebSocket. Unknown fields and unknown types of
+/// messages are ignored.
 abstract class ExchangeCodec implements Codec<FeedMessage> {
 
-    /** The JSON parser calls itself for each level. */
+    /// The JSON parser calls itself for each level.
     private static final int DEPTH_MAX = 64;
 
     private static final int PARTS_MAX = 500_000;
     private static final int REMARK_LENGTH_MAX = 120;
 
-    /** Whether the exchange answers {@link ListPairs}. */
+    /// Whether the exchange answers `ListPairs`.
     abstract boolean listsPairs();
 
-    /** The pairs to follow if the user names none. If the exchange lists its pairs, some of these need not exist. */
+    /// The pairs to follow if the user names none. If the exchange lists its pairs, some of these need not exist.
     abstract ImmutableList<Pair> usualPairs();
 
-    /**
-     * Divides a subscription into requests that the exchange accepts.
-     *
-     * @throws IllegalArgumentException if one connection cannot follow these pairs
-     */
+    /// Divides a subscription into requests that the exchange accepts.
+    ///
+    /// @throws IllegalArgumentException if one connection cannot follow these pairs
     abstract List<List<Pair>> requests(List<Pair> pairs);
 
-    /** The JSON of {@link ListPairs} or {@link Follow}. */
+    /// The JSON of `ListPairs` or `Follow`.
     abstract String write(FeedMessage request);
 
-    /**
-     * Translates a message of the exchange.
-     *
-     * @throws IllegalArgumentException if a necessary field is invalid
-     */
+    /// Translates a message of the exchange.
+    ///
+    /// @throws IllegalArgumentException if a necessary field is invalid
     abstract ExchangeMessage read(JsonObject json);
 
     @Override
@@ -94,7 +88,7 @@ abstract class ExchangeCodec implements Codec<FeedMessage> {
         }
     }
 
-    /** Refuses JSON that would exhaust the stack or the heap. */
+    /// Refuses JSON that would exhaust the stack or the heap.
     private static void checkShape(byte[] json) throws MalformedMessageException {
         int depth = 0;
         int parts = 0;
@@ -120,7 +114,7 @@ abstract class ExchangeCodec implements Codec<FeedMessage> {
         }
     }
 
-    /** A price or size, written as a number or as a string. Without a value it is 0: no offer, or an unknown size. */
+    /// A price or size, written as a number or as a string. Without a value it is 0: no offer, or an unknown size.
     static double number(JsonObject json, String field) {
         Object value = json.get(field);
         if (value == null) {
@@ -135,12 +129,12 @@ abstract class ExchangeCodec implements Codec<FeedMessage> {
         }
     }
 
-    /** The objects in an array. */
+    /// The objects in an array.
     static List<JsonObject> objects(JsonObject json, String field) {
         return ImmutableList.copyOf(Iterables.filter(json.getArray(field, new JsonArray()), JsonObject.class));
     }
 
-    /** The exchange's own words, shortened, and with only printable ASCII characters. */
+    /// The exchange's own words, shortened, and with only printable ASCII characters.
     static String remark(@Nullable Object words) {
         return Ascii.truncate(String.valueOf(words), REMARK_LENGTH_MAX, "...").replaceAll("[^ -~]", "?");
     }

@@ -18,9 +18,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The parameters that let a detector listen to an exchange. Without a URL, the exchange is a {@link SimulatedExchange}.
- */
+/// The parameters that let a detector listen to an exchange. Without a URL, the exchange is a [SimulatedExchange].
 public record ExchangeConfig(
         @Param(value = "exchange whose protocol and fee apply", absent = "none")
         Optional<Exchange> exchange,
@@ -40,7 +38,7 @@ public record ExchangeConfig(
     public static final ExchangeConfig NONE =
             new ExchangeConfig(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** The size of the largest message. Kraken's list of pairs had 233 kB in 2024. */
+    /// The size of the largest message. Kraken's list of pairs had 233 kB in 2024.
     private static final int MESSAGE_MEBIBYTES = 8;
 
     private static final ImmutableList<String> ALL = ImmutableList.of("all");
@@ -57,11 +55,9 @@ public record ExchangeConfig(
         }
     }
 
-    /**
-     * Checks that the parameters fit together.
-     *
-     * @throws IllegalArgumentException with advice for the user
-     */
+    /// Checks that the parameters fit together.
+    ///
+    /// @throws IllegalArgumentException with advice for the user
     public void check() {
         if (exchange.isEmpty() && !equals(NONE)) {
             throw new IllegalArgumentException((url.isPresent() ? "a URL needs" : "'currencies' and 'pairs' need")
@@ -84,7 +80,7 @@ public record ExchangeConfig(
         return url.isPresent() ? new Wire(exchange.orElseThrow(), url.get()) : SimulatedExchange.TRANSPORT;
     }
 
-    /** The name of the exchange, for the beginning of a sentence. */
+    /// The name of the exchange, for the beginning of a sentence.
     public String title() {
         return url.isPresent() ? exchange.orElseThrow().title() : "The exchange";
     }
@@ -110,7 +106,7 @@ public record ExchangeConfig(
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    /** Selects the pairs to follow. */
+    /// Selects the pairs to follow.
     public Predicate<Pair> selection() {
         if (isAll()) {
             return _ -> true;
@@ -121,14 +117,14 @@ public record ExchangeConfig(
                 : pair -> named.contains(pair.base()) && named.contains(pair.in());
     }
 
-    /** The pairs to ask for without a list from the exchange. */
+    /// The pairs to ask for without a list from the exchange.
     ImmutableList<Pair> candidates() {
         return ImmutableSet.copyOf(pairs.or(() -> currencies.map(ExchangeConfig::pairsAmong))
                         .orElseGet(() -> codec().usualPairs()))
                 .asList();
     }
 
-    /** All pairs of two currencies, in both orders. */
+    /// All pairs of two currencies, in both orders.
     static ImmutableList<Pair> pairsAmong(List<String> codes) {
         List<Currency> all = codes.stream().map(Currency::parse).toList();
         return all.stream()
@@ -136,7 +132,7 @@ public record ExchangeConfig(
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** The currencies and pairs that the user has named, and that do not occur in these pairs. */
+    /// The currencies and pairs that the user has named, and that do not occur in these pairs.
     ImmutableList<String> missingIn(Set<Pair> present) {
         Set<Currency> missing = new LinkedHashSet<>(namedCurrencies());
         for (Pair pair : present) {

@@ -16,13 +16,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Turns the recording of an exchange into a {@link SimulatedExchange} that publishes each price at the time at which it
- * arrived.
- */
+/// Turns the recording of an exchange into a [SimulatedExchange] that publishes each price at the time at which it
+/// arrived.
 public final class ExchangeModel implements LiveModel {
 
-    /** Keeps the scenario well below the limit for files. */
+    /// Keeps the scenario well below the limit for files.
     private static final int SCRIPT_LENGTH_MAX = 12 << 20;
 
     private final StringBuilder script = new StringBuilder();
@@ -58,7 +56,7 @@ public final class ExchangeModel implements LiveModel {
         }
     }
 
-    /** Each message gets a microsecond of its own, because the detector has searched after each message. */
+    /// Each message gets a microsecond of its own, because the detector has searched after each message.
     private void add(TraceEvent event, List<Ticker> tickers) {
         lastMicros = Math.max(lastMicros + 1, event.timeNanos() / 1000);
         for (Ticker ticker : tickers) {
@@ -72,7 +70,7 @@ public final class ExchangeModel implements LiveModel {
         }
     }
 
-    /** The times in the script already include the delay of the real line. */
+    /// The times in the script already include the delay of the real line.
     @Override
     public boolean isAnswer(Object request, Object message) {
         return false;

@@ -34,42 +34,36 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Keeps a detector subscribed to an exchange. Every kind of {@link Outage} has the same remedy: close the connection,
- * withdraw all prices, wait, and connect again.
- *
- * <p>The session sends pings, because a quiet market looks like a dead connection. A pong also waits in line after all
- * earlier prices, so its delay shows how far the detector has fallen behind.
- *
- * <p>The session waits 1 to 30 s before it connects again, or longer if the exchange demands that. Before the first
- * price, a live run makes three attempts if the server reports an error or the connection is lost.
- *
- * @param <T> the detector's type of timers
- */
+/// Keeps a detector subscribed to an exchange. Every kind of [Outage] has the same remedy: close the connection,
+/// withdraw all prices, wait, and connect again.
+///
+/// The session sends pings, because a quiet market looks like a dead connection. A pong also waits in line after all
+/// earlier prices, so its delay shows how far the detector has fallen behind.
+///
+/// The session waits 1 to 30 s before it connects again, or longer if the exchange demands that. Before the first
+/// price, a live run makes three attempts if the server reports an error or the connection is lost.
+///
+/// @param <T> the detector's type of timers
 public final class ExchangeSession<T> {
 
-    /** A connection follows at most this many pairs. */
+    /// A connection follows at most this many pairs.
     static final int PAIRS_MAX = 20_000;
 
-    /** Each tick sends at most one message. Binance allows five in a second, including pongs. */
+    /// Each tick sends at most one message. Binance allows five in a second, including pongs.
     private static final Duration TICK = Duration.ofSeconds(1);
 
     private static final Duration PING_EVERY = Duration.ofSeconds(2);
     private static final Duration LAG_MAX = Duration.ofSeconds(1);
 
-    /**
-     * Additional time for a long list of pairs, and for a server that ignores pings. Binance itself pings every 20 s.
-     */
+    /// Additional time for a long list of pairs, and for a server that ignores pings. Binance itself pings every 20 s.
     private static final Duration GRACE = Duration.ofSeconds(20);
 
     private static final Duration BACK_OFF_MIN = Duration.ofSeconds(1);
 
-    /**
-     * The back-off begins anew only after a connection has lasted this long. Kraken bans 150 attempts in ten minutes.
-     */
+    /// The back-off begins anew only after a connection has lasted this long. Kraken bans 150 attempts in ten minutes.
     static final Duration BACK_OFF_MAX = Duration.ofSeconds(30);
 
-    /** The state that ends with a connection. */
+    /// The state that ends with a connection.
     private static final class Line {
         final Duration openedAt;
         final Set<Pair> subscribed = new HashSet<>();
@@ -88,14 +82,14 @@ public final class ExchangeSession<T> {
         }
     }
 
-    /** The timers that the detector lends to its session. */
+    /// The timers that the detector lends to its session.
     public record Timers<T>(T connected, T tick) {}
 
-    /** Receives the changes of prices. */
+    /// Receives the changes of prices.
     public interface Listener {
         void onPrices(List<Ticker> tickers);
 
-        /** The prices of these pairs can no longer be trusted. */
+        /// The prices of these pairs can no longer be trusted.
         void onLost(List<Pair> pairs);
     }
 
@@ -208,7 +202,7 @@ public final class ExchangeSession<T> {
         }
     }
 
-    /** Looks after an open connection, or ends the pause before the next connection. */
+    /// Looks after an open connection, or ends the pause before the next connection.
     public void onTick() {
         open.ifPresentOrElse(this::lookAfter, this::connect);
     }

@@ -12,10 +12,8 @@ import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Decides when a live run gives up on an exchange, and says why. Once a price has arrived, the run outlasts every
- * outage.
- */
+/// Decides when a live run gives up on an exchange, and says why. Once a price has arrived, the run outlasts every
+/// outage.
 public final class FirstContact implements TraceSink {
 
     private static final int ATTEMPTS_MAX = 3;
@@ -72,12 +70,12 @@ public final class FirstContact implements TraceSink {
         return isDone;
     }
 
-    /** Whether the user has asked for something that the exchange does not trade. */
+    /// Whether the user has asked for something that the exchange does not trade.
     public boolean isMistake() {
         return mistake.isPresent();
     }
 
-    /** Why the run has no result, without a full stop. */
+    /// Why the run has no result, without a full stop.
     public Optional<String> failure() {
         return hasPrice
                 ? Optional.empty()

@@ -19,10 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Kraken's Spot WebSocket API, version 2: the channels {@code status}, {@code instrument} and {@code ticker}. Source:
- * docs.kraken.com.
- */
+/// Kraken's Spot WebSocket API, version 2: the channels `status`, `instrument` and `ticker`. Source: docs.kraken.com.
 final class KrakenCodec extends ExchangeCodec {
 
     private static final String ONLINE = "online";

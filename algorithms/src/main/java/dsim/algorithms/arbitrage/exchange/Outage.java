@@ -5,23 +5,23 @@ import dsim.actor.DisconnectReason;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The reason why a detector has given up a connection to an exchange. */
+/// The reason why a detector has given up a connection to an exchange.
 public sealed interface Outage {
 
-    /** The reason as a clause. */
+    /// The reason as a clause.
     String description();
 
-    /** The advice for the user, as sentences without the last full stop. */
+    /// The advice for the user, as sentences without the last full stop.
     default String advice() {
         return "Try again later";
     }
 
-    /** The shortest pause that the exchange expects before the next attempt. */
+    /// The shortest pause that the exchange expects before the next attempt.
     default Duration pause() {
         return Duration.ZERO;
     }
 
-    /** Whether another attempt may well succeed soon. */
+    /// Whether another attempt may well succeed soon.
     default boolean isTransient() {
         return false;
     }
@@ -34,7 +34,7 @@ public sealed interface Outage {
     }
 
     record Disconnection(DisconnectReason reason, Optional<DisconnectCause> cause) implements Outage {
-        /** The pause after too many requests, if the server names none. A ban of Kraken lasts this long. */
+        /// The pause after too many requests, if the server names none. A ban of Kraken lasts this long.
         private static final Duration BAN = Duration.ofMinutes(10);
 
         @Override
@@ -42,7 +42,7 @@ public sealed interface Outage {
             return DisconnectCause.describe(reason, cause);
         }
 
-        /** The live command adds the advice of the cause. */
+        /// The live command adds the advice of the cause.
         @Override
         public String advice() {
             if (!pause().isZero()) {

@@ -9,16 +9,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The prices that a simulated exchange plays. A row is {@code seconds,pair,bid,ask}, and may end with the sizes of bid
- * and ask.
- */
+/// The prices that a simulated exchange plays. A row is `seconds,pair,bid,ask`, and may end with the sizes of bid and
+/// ask.
 public record PriceScript(ImmutableList<Row> rows) {
 
-    /** A ticker, and its time since the exchange first started. */
+    /// A ticker, and its time since the exchange first started.
     public record Row(long micros, Ticker ticker) {
 
-        /** The row as {@link #parse} reads it. */
+        /// The row as [#parse] reads it.
         String text() {
             return String.join(
                     ",",
@@ -31,11 +29,9 @@ public record PriceScript(ImmutableList<Row> rows) {
         }
     }
 
-    /**
-     * Reads a script, in which {@code #} begins a comment.
-     *
-     * @throws IllegalArgumentException with the line and the cause
-     */
+    /// Reads a script, in which `#` begins a comment.
+    ///
+    /// @throws IllegalArgumentException with the line and the cause
     public static PriceScript parse(String text) {
         List<Row> rows = new ArrayList<>();
         List<String> lines = text.replaceAll("#.*", "").lines().toList();

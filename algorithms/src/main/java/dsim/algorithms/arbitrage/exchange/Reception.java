@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The pairs and updates that one detector has heard from an exchange, with their gaps and delays. */
+/// The pairs and updates that one detector has heard from an exchange, with their gaps and delays.
 public final class Reception implements TraceSink {
 
     private static final int GAPS_LISTED_MAX = 1000;
@@ -115,12 +115,12 @@ public final class Reception implements TraceSink {
         return openGap.map(gap -> new Gap(gap.fromNanos(), nowNanos, gap.cause()));
     }
 
-    /** The updates and pairs, such as {@code 1,200 updates of 6 pairs}. */
+    /// The updates and pairs, such as `1,200 updates of 6 pairs`.
     public String heard() {
         return Numbers.counted(updates, "update") + " of " + Numbers.counted(priced.size(), "pair");
     }
 
-    /** The number of priced pairs for which the exchange charges less than its usual fee. */
+    /// The number of priced pairs for which the exchange charges less than its usual fee.
     public long pairsWithLowerFee() {
         return priced.stream()
                 .filter(config.exchange().orElseThrow()::hasLowerFee)
@@ -213,7 +213,7 @@ public final class Reception implements TraceSink {
                 + listed.getFirst().cause() + ").";
     }
 
-    /** The first names of a list. */
+    /// The first names of a list.
     static String names(List<String> all) {
         return WordList.abridged(all, NAMES_MAX);
     }

@@ -37,10 +37,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * An exchange that plays a script of prices over TCP. As on Kraken, a new subscriber first gets the current prices. The
- * script's time goes on while the node is down.
- */
+/// An exchange that plays a script of prices over TCP. As on Kraken, a new subscriber first gets the current prices.
+/// The script's time goes on while the node is down.
 public final class SimulatedExchange implements Actor<FeedMessage, SimulatedExchange.Timer> {
 
     static final Transport<FeedMessage> TRANSPORT =
@@ -59,7 +57,7 @@ public final class SimulatedExchange implements Actor<FeedMessage, SimulatedExch
         NEXT_PRICE
     }
 
-    /** Hides the sender's address, so that a subscription belongs to one connection. */
+    /// Hides the sender's address, so that a subscription belongs to one connection.
     private record Anonymous(Codec<FeedMessage> records) implements Codec<FeedMessage> {
         @Override
         public void encode(FeedMessage message, ByteSink out) {
@@ -85,7 +83,7 @@ public final class SimulatedExchange implements Actor<FeedMessage, SimulatedExch
         this.origin = context.restoredState().map(Instant.class::cast).orElseGet(context::now);
     }
 
-    /** {@code run: currency-exchange}. */
+    /// `run: currency-exchange`.
     public static Algorithm<?, ?, ?> algorithm() {
         return AlgorithmDefinition.<Config, FeedMessage, Timer>named(
                         "currency-exchange",

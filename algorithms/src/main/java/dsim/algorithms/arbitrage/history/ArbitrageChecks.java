@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The conditions that a scenario can expect of arbitrage detectors. */
+/// The conditions that a scenario can expect of arbitrage detectors.
 public final class ArbitrageChecks {
 
     private ArbitrageChecks() {}
@@ -45,7 +45,7 @@ public final class ArbitrageChecks {
                 .advising("Run until a detector has received quotes");
     }
 
-    /** Every reported cycle yields a profit when its prices are multiplied again step by step. */
+    /// Every reported cycle yields a profit when its prices are multiplied again step by step.
     public static Condition cyclesPay() {
         AtomicLong reports = new AtomicLong();
         return Condition.until(
@@ -75,7 +75,7 @@ public final class ArbitrageChecks {
                 .advising("Let the feed plant opportunities with its parameter 'arbitrage'");
     }
 
-    /** Whether a cycle gains more than the arithmetic of doubles can feign. That spares the slow, exact product. */
+    /// Whether a cycle gains more than the arithmetic of doubles can feign. That spares the slow, exact product.
     private static boolean clearlyPays(Cycle cycle) {
         double amount = 1;
         for (Step step : cycle.steps()) {
@@ -103,12 +103,12 @@ public final class ArbitrageChecks {
                 .judging("detector", () -> cycles.detectors().size());
     }
 
-    /** Every live detector receives quotes from its feed. */
+    /// Every live detector receives quotes from its feed.
     public static final class FeedHeard implements Condition, MessageSink {
         private final Set<Address> waiting = new LinkedHashSet<>();
         private final Set<Address> detectors = new LinkedHashSet<>();
 
-        /** Quotes count only if they arrive after the latest of these triggers. */
+        /// Quotes count only if they arrive after the latest of these triggers.
         private final List<Trigger> since;
 
         public FeedHeard(Trigger... since) {

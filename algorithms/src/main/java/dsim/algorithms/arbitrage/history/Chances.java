@@ -24,14 +24,12 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 
-/**
- * One detector's chances to profit on a simulated exchange, as far as they are known during the run. The picture needs
- * each outcome when it happens, whereas {@link Sightings} looks back at the end. So a cycle whose prices are still
- * under way when the run ends gets no outcome here.
- */
+/// One detector's chances to profit on a simulated exchange, as far as they are known during the run. The picture needs
+/// each outcome when it happens, whereas [Sightings] looks back at the end. So a cycle whose prices are still under way
+/// when the run ends gets no outcome here.
 public final class Chances {
 
-    /** A cycle that paid for a while, and has ended. */
+    /// A cycle that paid for a while, and has ended.
     public record Ended(Cycle cycle, long fromNanos, long toNanos) {}
 
     private record Beginning(String route, long nanos) {}
@@ -54,7 +52,7 @@ public final class Chances {
         this.exchanges = Iterables.filter(otherConfigs, SimulatedExchange.Config.class);
     }
 
-    /** Follows an event, and returns the unseen cycles whose prices can now no longer reach the detector. */
+    /// Follows an event, and returns the unseen cycles whose prices can now no longer reach the detector.
     public ImmutableList<Ended> missedAfter(TraceEvent event) {
         if (event.subject() instanceof MarketMoved moved && exchange.equals(Optional.of(event.node()))) {
             onMove(moved.prices(), event.timeNanos());
@@ -101,17 +99,14 @@ public final class Chances {
         return missed.build();
     }
 
-    /**
-     * When a cycle that the detector has just found paid on the exchange. Empty if the exchange is not part of the run.
-     */
+    /// When a cycle that the detector has just found paid on the exchange. Empty if the exchange is not part of the
+    /// run.
     public Optional<MarketHistory.Window> windowOf(Cycle cycle) {
         return publishedRow == 0 ? Optional.empty() : Optional.of(market.windowOf(new Find(cycle, receivedRow)));
     }
 
-    /**
-     * Whether a script's next prices are due at this instant. They may still end a cycle that was found at the same
-     * instant.
-     */
+    /// Whether a script's next prices are due at this instant. They may still end a cycle that was found at the same
+    /// instant.
     public boolean isMoveDue(long nanos) {
         return Iterables.any(exchanges, config -> {
             List<PriceScript.Row> rows = config.script().rows();
@@ -124,7 +119,7 @@ public final class Chances {
         });
     }
 
-    /** Whether the exchange's latest prices are known to make a cycle unprofitable. */
+    /// Whether the exchange's latest prices are known to make a cycle unprofitable.
     public boolean hasEnded(Cycle cycle) {
         return publishedRow > 0 && !market.pays(cycle, publishedRow);
     }

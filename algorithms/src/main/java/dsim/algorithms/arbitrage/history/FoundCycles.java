@@ -21,22 +21,18 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The cycles that count for the answer and for the metric {@code arbitrage.opportunities}.
- *
- * <p>A detector searches after each datagram, and cannot know that the rest of a large table is still on its way. So it
- * may combine a part of the new table with prices that the same table has replaced. Such a <i>transient</i> gain never
- * existed, and is left out here.
- */
+/// The cycles that count for the answer and for the metric `arbitrage.opportunities`.
+///
+/// A detector searches after each datagram, and cannot know that the rest of a large table is still on its way. So it
+/// may combine a part of the new table with prices that the same table has replaced. Such a _transient_ gain never
+/// existed, and is left out here.
 public final class FoundCycles implements MessageSink {
 
     public static final Aggregate<FoundCycles> OF_RUN = new Aggregate<>(FoundCycles::new);
 
-    /**
-     * A sequence of currencies, how often it has become profitable, and its cycle at the best prices.
-     *
-     * @param timesByRounding how often it has become profitable with a gain that rounding can explain
-     */
+    /// A sequence of currencies, how often it has become profitable, and its cycle at the best prices.
+    ///
+    /// @param timesByRounding how often it has become profitable with a gain that rounding can explain
     public record Route(
             long firstNanos,
             int times,
@@ -45,7 +41,7 @@ public final class FoundCycles implements MessageSink {
             Cycle peak,
             double profit,
             boolean mayBeRounding) {
-        /** A clear gain is better than any gain that rounding can explain. */
+        /// A clear gain is better than any gain that rounding can explain.
         private static final Comparator<Route> BEST_FIRST =
                 Comparator.comparing(Route::mayBeRounding).thenComparingDouble(route -> -route.profit);
 
@@ -62,25 +58,23 @@ public final class FoundCycles implements MessageSink {
         }
     }
 
-    /**
-     * The merged reports of a route that can no longer be withdrawn. The route is null until there is such a report.
-     */
+    /// The merged reports of a route that can no longer be withdrawn. The route is null until there is such a report.
     private static final class Settled {
         @Nullable
         Route route;
     }
 
-    /** The latest report of an open cycle, which a later datagram may still show to be transient. */
+    /// The latest report of an open cycle, which a later datagram may still show to be transient.
     private record Report(Settled earlier, Gain gain, Route route) {}
 
-    /** The open cycles of one detector, its last datagram, and the number of its finds. */
+    /// The open cycles of one detector, its last datagram, and the number of its finds.
     private static final class Detector {
         final Map<List<Currency>, Report> open = new LinkedHashMap<>();
         List<Quote> lastDatagram = List.of();
         int finds;
     }
 
-    /** All reported routes by their {@linkplain Cycle#route names}, in the order of their first reports. */
+    /// All reported routes by their [names][Cycle#route], in the order of their first reports.
     private final Map<String, Settled> reported = new LinkedHashMap<>();
 
     private final Map<Address, Detector> detectors = new LinkedHashMap<>();
@@ -137,7 +131,7 @@ public final class FoundCycles implements MessageSink {
         return new Report(earlier, gain, route);
     }
 
-    /** Settles or withdraws the latest report of a cycle, and returns the number of withdrawn finds. */
+    /// Settles or withdraws the latest report of a cycle, and returns the number of withdrawn finds.
     private int close(Detector detector, Report report, boolean hasNewPrice) {
         Route route = report.route();
         if (hasNewPrice && hasFullDatagram && wasHalfArrived(route.peak(), detector.lastDatagram)) {
@@ -149,10 +143,8 @@ public final class FoundCycles implements MessageSink {
         return 0;
     }
 
-    /**
-     * Whether the last datagram shows that a price of the cycle was already outdated at the time of the cycle's newest
-     * price.
-     */
+    /// Whether the last datagram shows that a price of the cycle was already outdated at the time of the cycle's newest
+    /// price.
     private static boolean wasHalfArrived(Cycle cycle, List<Quote> datagram) {
         long newest = cycle.steps().stream()
                 .mapToLong(step -> step.quote().micros())
@@ -168,12 +160,12 @@ public final class FoundCycles implements MessageSink {
                 && List.of(quote.base(), quote.in()).containsAll(List.of(old.base(), old.in()));
     }
 
-    /** Whether a table may have arrived in parts. If not, no cycle is transient. */
+    /// Whether a table may have arrived in parts. If not, no cycle is transient.
     public boolean hasFullDatagram() {
         return hasFullDatagram;
     }
 
-    /** The routes, with the largest clear gain first. */
+    /// The routes, with the largest clear gain first.
     public List<Route> ranked() {
         Map<Settled, @Nullable Route> all = new LinkedHashMap<>();
         reported.values().forEach(each -> all.put(each, each.route));
@@ -187,20 +179,18 @@ public final class FoundCycles implements MessageSink {
                 .toList();
     }
 
-    /** The number of routes whose gains were all transient. */
+    /// The number of routes whose gains were all transient.
     public int transientRoutes() {
         return reported.size() - ranked().size();
     }
 
-    /** How often a cycle has become profitable for a detector. */
+    /// How often a cycle has become profitable for a detector.
     public int findsOf(Address detector) {
         Detector known = detectors.get(detector);
         return known == null ? 0 : known.finds;
     }
 
-    /**
-     * How often a cycle has become profitable, summed over all detectors. The parts say how many have ended, and why.
-     */
+    /// How often a cycle has become profitable, summed over all detectors. The parts say how many have ended, and why.
     public Measurement count() {
         double found = detectors.values().stream()
                 .mapToLong(detector -> detector.finds)

@@ -22,16 +22,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The true prices of a simulated exchange, from which it follows when a cycle paid. Rows of the exchange's script serve
- * as its clock.
- */
+/// The true prices of a simulated exchange, from which it follows when a cycle paid. Rows of the exchange's script
+/// serve as its clock.
 public final class MarketHistory {
 
-    /** A time in which a cycle paid without a break. It has no end if the cycle still paid when the run ended. */
+    /// A time in which a cycle paid without a break. It has no end if the cycle still paid when the run ended.
     public record Window(String route, long fromNanos, Optional<Long> toNanos) {}
 
-    /** A cycle that paid after a row of the script. */
+    /// A cycle that paid after a row of the script.
     record Find(Cycle cycle, int row) {}
 
     private final QuoteRules rules;
@@ -60,7 +58,7 @@ public final class MarketHistory {
                 .forEach(update -> finds.add(new Find(update.cycle(), prices.row())));
     }
 
-    /** The cycles that the detector would have found on a line without delays and gaps. */
+    /// The cycles that the detector would have found on a line without delays and gaps.
     List<Find> finds() {
         return finds;
     }
@@ -117,7 +115,7 @@ public final class MarketHistory {
         return latest == null ? Ticker.withdrawn(pair) : latest.getValue();
     }
 
-    /** When the exchange published a row. */
+    /// When the exchange published a row.
     long nanosOf(int row) {
         return nanosOfRow.getOrDefault(row, 0L);
     }

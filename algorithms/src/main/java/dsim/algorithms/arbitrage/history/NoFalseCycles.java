@@ -17,7 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** The check {@code no-false-loops}: every reported cycle pays at the prices that the feed has published. */
+/// The check `no-false-loops`: every reported cycle pays at the prices that the feed has published.
 public final class NoFalseCycles implements Condition {
 
     private final Condition paying = ArbitrageChecks.cyclesPay();

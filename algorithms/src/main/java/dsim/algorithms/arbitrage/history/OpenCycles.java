@@ -25,15 +25,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Follows the cycles that detectors report, from their find to their end. */
+/// Follows the cycles that detectors report, from their find to their end.
 public final class OpenCycles implements TraceSink {
 
     public static final Aggregate<OpenCycles> OF_RUN = new Aggregate<>(OpenCycles::new);
 
-    /** The open cycles of each detector that has any. */
+    /// The open cycles of each detector that has any.
     private final Map<Address, Map<List<Currency>, Cycle>> open = new LinkedHashMap<>();
 
-    /** The detectors that assume inverse prices only until they are quoted. */
+    /// The detectors that assume inverse prices only until they are quoted.
     private final Set<Address> assuming = new HashSet<>();
 
     private Optional<Cycle> firstFalse = Optional.empty();
@@ -44,7 +44,7 @@ public final class OpenCycles implements TraceSink {
                 .forEach(group -> assuming.addAll(group.nodes()));
     }
 
-    /** Includes starts, so that the checks are evaluated from the beginning of a run. */
+    /// Includes starts, so that the checks are evaluated from the beginning of a run.
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
         return ImmutableSet.of(
@@ -93,15 +93,13 @@ public final class OpenCycles implements TraceSink {
         return assumed;
     }
 
-    /**
-     * The first cycle that paid only because a detector assumed an inverse price while the real price was still on its
-     * way.
-     */
+    /// The first cycle that paid only because a detector assumed an inverse price while the real price was still on its
+    /// way.
     public Optional<Cycle> firstFalse() {
         return firstFalse;
     }
 
-    /** The detectors that know a profitable cycle now. */
+    /// The detectors that know a profitable cycle now.
     Set<Address> detectors() {
         return open.keySet();
     }

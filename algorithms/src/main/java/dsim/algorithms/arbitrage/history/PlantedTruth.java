@@ -21,16 +21,14 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Compares the reports of detectors with the opportunities that feeds planted. A detector has found an opportunity when
- * it reports a cycle with all the planted quotes. A cycle that continues at these quotes counts too, since it is
- * reported only once.
- */
+/// Compares the reports of detectors with the opportunities that feeds planted. A detector has found an opportunity
+/// when it reports a cycle with all the planted quotes. A cycle that continues at these quotes counts too, since it is
+/// reported only once.
 public final class PlantedTruth implements MessageSink {
 
     private record Opportunity(Set<Quote> quotes, long atNanos) {}
 
-    /** The opportunities that one detector received and found. */
+    /// The opportunities that one detector received and found.
     private static final class Account {
         private final Set<Opportunity> arrived = new LinkedHashSet<>();
         private final Set<Opportunity> found = new LinkedHashSet<>();
@@ -81,7 +79,7 @@ public final class PlantedTruth implements MessageSink {
         return accounts.computeIfAbsent(detector, _ -> new Account());
     }
 
-    /** Credits the detector with the opportunities in a cycle. Returns whether the cycle contains a planted quote. */
+    /// Credits the detector with the opportunities in a cycle. Returns whether the cycle contains a planted quote.
     private boolean credit(TraceEvent event, Cycle cycle) {
         if (byQuote.isEmpty()) {
             return false;
@@ -101,7 +99,7 @@ public final class PlantedTruth implements MessageSink {
         return isPlanted;
     }
 
-    /** Planted opportunities, each counted once per detector. */
+    /// Planted opportunities, each counted once per detector.
     private long planted() {
         return (long) planted.size() * accounts.size();
     }
@@ -114,12 +112,12 @@ public final class PlantedTruth implements MessageSink {
         return accounts.values().stream().mapToLong(each -> each.found.size()).sum();
     }
 
-    /** Share of planted opportunities that were found. */
+    /// Share of planted opportunities that were found.
     public Measurement recall() {
         return ratio(found(), planted());
     }
 
-    /** Planted opportunities that were received but not found. */
+    /// Planted opportunities that were received but not found.
     public Measurement missed() {
         return Measurement.of(
                 planted(),
@@ -130,12 +128,12 @@ public final class PlantedTruth implements MessageSink {
                         "found", (double) found()));
     }
 
-    /** Share of reported cycles that contain a planted quote; without samples if no feed reports planted quotes. */
+    /// Share of reported cycles that contain a planted quote; without samples if no feed reports planted quotes.
     public Measurement precision() {
         return ratio(plantedReports, planted() == 0 ? 0 : reports);
     }
 
-    /** Time in seconds from planting an opportunity to its report; the value is the longest. */
+    /// Time in seconds from planting an opportunity to its report; the value is the longest.
     public Measurement delay() {
         return longest(delaysNanos);
     }

@@ -7,10 +7,10 @@ import dsim.check.Metric;
 import dsim.trace.MessageSink;
 import dsim.trace.TraceEvent;
 
-/** Number of received quotes that took effect; its parts count the others by reason. */
+/// Number of received quotes that took effect; its parts count the others by reason.
 public final class QuoteCount implements Metric, MessageSink {
 
-    /** The reason of hosts for dropping bytes that are no message. */
+    /// The reason of hosts for dropping bytes that are no message.
     private static final String MALFORMED = "malformed";
 
     private long datagrams;
@@ -33,7 +33,7 @@ public final class QuoteCount implements Metric, MessageSink {
         }
     }
 
-    /** Whether quotes have arrived, but none in time. */
+    /// Whether quotes have arrived, but none in time.
     public boolean areAllStale() {
         return stale > 0 && inForce == 0;
     }

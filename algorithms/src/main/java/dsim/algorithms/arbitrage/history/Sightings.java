@@ -24,7 +24,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 
-/** Records when detectors saw the cycles of a simulated exchange. */
+/// Records when detectors saw the cycles of a simulated exchange.
 public final class Sightings implements MessageSink {
 
     public static final Aggregate<Sightings> OF_RUN = new Aggregate<>(Sightings::new);
@@ -43,12 +43,10 @@ public final class Sightings implements MessageSink {
         }
     }
 
-    /**
-     * One chance to profit, as one detector has seen it.
-     *
-     * @param dueNanos when the detector would have reported the cycle on a perfect line. That is after the cycle's
-     *     beginning if the detector holds the cycle back while another cycle with the same wrong price lasts.
-     */
+    /// One chance to profit, as one detector has seen it.
+    ///
+    /// @param dueNanos when the detector would have reported the cycle on a perfect line. That is after the cycle's
+    ///     beginning if the detector holds the cycle back while another cycle with the same wrong price lasts.
     public record Sighting(
             Address detector,
             MarketHistory.Window window,
@@ -66,13 +64,13 @@ public final class Sightings implements MessageSink {
         }
     }
 
-    /** How far one detector has followed its market, and when it has found each cycle. */
+    /// How far one detector has followed its market, and when it has found each cycle.
     private static final class View {
         final MarketHistory market;
         final Map<MarketHistory.Find, Long> finds = new LinkedHashMap<>();
         int row;
 
-        /** Whether no prices have arrived since the detector started or lost its connection. */
+        /// Whether no prices have arrived since the detector started or lost its connection.
         boolean isCutOff = true;
 
         View(MarketHistory market) {
@@ -152,19 +150,19 @@ public final class Sightings implements MessageSink {
                 .summaryStatistics();
     }
 
-    /** The share of the cycles that were seen while they still paid. */
+    /// The share of the cycles that were seen while they still paid.
     public Measurement recall() {
         List<Sighting> all = all();
         return PlantedTruth.ratio(
                 all.stream().filter(each -> each.outcome() == Outcome.IN_TIME).count(), all.size());
     }
 
-    /** How much later cycles were reported than on a perfect line. */
+    /// How much later cycles were reported than on a perfect line.
     public Measurement delay() {
         return PlantedTruth.longest(delaysOf(all()));
     }
 
-    /** Whether any cycle has paid on a simulated exchange. */
+    /// Whether any cycle has paid on a simulated exchange.
     public boolean hasCycles() {
         return markets.values().stream().anyMatch(market -> !market.finds().isEmpty());
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The feed of a recorded {@code live arbitrage}: a script of the quotes that arrived. */
+/// The feed of a recorded `live arbitrage`: a script of the quotes that arrived.
 public final class FeedModel implements LiveModel {
 
     private final ArbitrageConfig config;
@@ -32,7 +32,7 @@ public final class FeedModel implements LiveModel {
         }
     }
 
-    /** A feed publishes at times of its own. */
+    /// A feed publishes at times of its own.
     @Override
     public boolean isAnswer(Object request, Object message) {
         return false;

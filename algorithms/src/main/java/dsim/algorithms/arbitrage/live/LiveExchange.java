@@ -17,7 +17,7 @@ import dsim.document.Section;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/** Follows {@code live arbitrage} on an exchange: keeps the status line, and ends a run that gets no prices. */
+/// Follows `live arbitrage` on an exchange: keeps the status line, and ends a run that gets no prices.
 public final class LiveExchange implements AdvisingObserver {
 
     private static final long SECOND_NANOS = 1_000_000_000;

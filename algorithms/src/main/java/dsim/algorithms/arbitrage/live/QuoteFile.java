@@ -21,21 +21,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Reads quotes from a file for {@code live arbitrage --offline}: rows of a {@link QuoteScript}, or captured datagrams,
- * each a line of hexadecimal digits. A datagram arrives at the newest timestamp up to then.
- */
+/// Reads quotes from a file for `live arbitrage --offline`: rows of a [QuoteScript], or captured datagrams, each a line
+/// of hexadecimal digits. A datagram arrives at the newest timestamp up to then.
 public final class QuoteFile {
 
     private static final Address ANY = Address.of("0.0.0.0", 1);
 
     private QuoteFile() {}
 
-    /**
-     * The quotes of a file.
-     *
-     * @throws IllegalArgumentException with line and column if the file is malformed
-     */
+    /// The quotes of a file.
+    ///
+    /// @throws IllegalArgumentException with line and column if the file is malformed
     public static MessageFile<FeedMessage> read(ArbitrageConfig config, InputFile file) {
         String text = file.text();
         List<String> lines =
@@ -52,7 +48,7 @@ public final class QuoteFile {
         return scripted(table.script().sortedByUnixTimes().rows(), instant(table.originMicros()));
     }
 
-    /** Rows that arrive at the same time are one message. */
+    /// Rows that arrive at the same time are one message.
     private static MessageFile<FeedMessage> scripted(List<QuoteScript.Row> rows, Instant origin) {
         ImmutableList.Builder<Arrival<FeedMessage>> arrivals = ImmutableList.builder();
         ImmutableList.Builder<Quote> together = ImmutableList.builder();

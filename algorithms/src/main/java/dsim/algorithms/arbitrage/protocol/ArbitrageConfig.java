@@ -11,7 +11,7 @@ import dsim.codec.WebSocket;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How an arbitrage detector behaves. */
+/// How an arbitrage detector behaves.
 public record ArbitrageConfig(
         @Param(
                 value = "price feed to subscribe to; live also kraken, binance or the URL of an exchange",
@@ -70,7 +70,7 @@ public record ArbitrageConfig(
         return market.exchange().isPresent();
     }
 
-    /** The address of the feed or the exchange; empty if the quotes come from a file. */
+    /// The address of the feed or the exchange; empty if the quotes come from a file.
     Optional<Address> source() {
         return market.url().map(WebSocket::server).or(() -> feed);
     }
@@ -79,7 +79,7 @@ public record ArbitrageConfig(
         return new Fee(fee.or(() -> market.exchange().map(Exchange::takerFee)).orElse(0.0));
     }
 
-    /** Whether a fee applies, even a fee of 0. The detector then also reports the best triangle. */
+    /// Whether a fee applies, even a fee of 0. The detector then also reports the best triangle.
     public boolean hasFee() {
         return fee.isPresent() || isOnExchange();
     }
@@ -88,19 +88,19 @@ public record ArbitrageConfig(
         return feed.isPresent() && !isOnExchange() ? Rates.MOST_OF_FEED : Rates.MOST;
     }
 
-    /** The algorithm that searches for profitable cycles. */
+    /// The algorithm that searches for profitable cycles.
     public enum Search {
-        /** Examines only the rates that have changed, and finds the shortest cycle. */
+        /// Examines only the rates that have changed, and finds the shortest cycle.
         INCREMENTAL,
-        /** Runs {@link BellmanFord} on all rates, and finds any cycle. */
+        /// Runs [BellmanFord] on all rates, and finds any cycle.
         BELLMAN_FORD
     }
 
-    /** The clock that determines the age of quotes. */
+    /// The clock that determines the age of quotes.
     public enum Clock {
-        /** The node's own clock, which may be wrong. */
+        /// The node's own clock, which may be wrong.
         OWN,
-        /** The newest timestamp of the feed, advanced by the node's monotonic clock. */
+        /// The newest timestamp of the feed, advanced by the node's monotonic clock.
         FEED
     }
 }

@@ -42,41 +42,36 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Subscribes to a price feed and reports each arbitrage opportunity once: when it is found, in trading direction, and
- * when it ends.
- *
- * <p>Source: the course laboratory on publish/subscribe, and R. Sedgewick, K. Wayne, <i>Algorithms</i>, 4th edition,
- * 2011, section 4.4 (arbitrage as a negative cycle, edges having minus the logarithm of the rate). Departure: cycles
- * are found in the whole table, not only those reachable from one currency; {@link QuoteBoard} selects the cycles to
- * report.
- *
- * <p>The age of a quote counts from its timestamp or its arrival, whichever is earlier. A quote is in effect until it
- * exceeds {@link QuoteRules#maxAge} or a newer one of the same pair arrives. The subscription is renewed periodically.
- * After a silence the detector subscribes again and accepts any timestamps, since the feed may have restarted.
- *
- * <p>On an exchange, an {@link ExchangeSession} keeps up the subscription, and a price stands until it is replaced or
- * withdrawn.
- *
- * <p>Known limits: a clock that is fast drops valid quotes. With a clock that is slow, the time for which a quote was
- * on its way does not count towards its age. Quotes are not authenticated.
- */
+/// Subscribes to a price feed and reports each arbitrage opportunity once: when it is found, in trading direction, and
+/// when it ends.
+///
+/// Source: the course laboratory on publish/subscribe, and R. Sedgewick, K. Wayne, _Algorithms_, 4th edition, 2011,
+/// section 4.4 (arbitrage as a negative cycle, edges having minus the logarithm of the rate). Departure: cycles are
+/// found in the whole table, not only those reachable from one currency; [QuoteBoard] selects the cycles to report.
+///
+/// The age of a quote counts from its timestamp or its arrival, whichever is earlier. A quote is in effect until it
+/// exceeds [QuoteRules#maxAge] or a newer one of the same pair arrives. The subscription is renewed periodically. After
+/// a silence the detector subscribes again and accepts any timestamps, since the feed may have restarted.
+///
+/// On an exchange, an [ExchangeSession] keeps up the subscription, and a price stands until it is replaced or
+/// withdrawn.
+///
+/// Known limits: a clock that is fast drops valid quotes. With a clock that is slow, the time for which a quote was on
+/// its way does not count towards its age. Quotes are not authenticated.
 public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDetector.Timer> {
 
     public enum Timer {
         RENEWAL,
-        /** The feed has been silent for too long. */
+        /// The feed has been silent for too long.
         SILENCE_TIMEOUT,
-        /** The oldest quote expires. */
+        /// The oldest quote expires.
         QUOTE_EXPIRY,
-        /** The connection to an exchange is open. */
+        /// The connection to an exchange is open.
         CONNECTED,
-        /** The session with an exchange looks after its connection. */
+        /// The session with an exchange looks after its connection.
         TICK,
-        /**
-         * A feed in another process has sent nothing yet. It may have started late, or may take this detector for its
-         * predecessor.
-         */
+        /// A feed in another process has sent nothing yet. It may have started late, or may take this detector for its
+        /// predecessor.
         ASK_AGAIN
     }
 
@@ -158,7 +153,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
         session.ifPresent(it -> it.onDisconnect(reason));
     }
 
-    /** Searches after each change of an exchange's prices. */
+    /// Searches after each change of an exchange's prices.
     private final class Tickers implements ExchangeSession.Listener {
         private final ExchangeBook book = new ExchangeBook(board);
 
@@ -209,10 +204,8 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
         update(now);
     }
 
-    /**
-     * Notes a feed whose clock is more than {@code limit} ahead, as stored recordings do. Uses the median timestamp,
-     * because a single wrong timestamp says nothing about the feed's clock.
-     */
+    /// Notes a feed whose clock is more than `limit` ahead, as stored recordings do. Uses the median timestamp, because
+    /// a single wrong timestamp says nothing about the feed's clock.
     private void compareClocks(Quotes message, long now, Duration limit) {
         List<Long> stamps =
                 message.quotes().stream().map(Quote::micros).sorted().toList();
@@ -296,10 +289,8 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
                         () -> context.cancelTimer(Timer.QUOTE_EXPIRY));
     }
 
-    /**
-     * Returns the delay from {@code now} until just after {@code last}, both in microseconds. The delay is at least a
-     * microsecond, so that a jumping clock causes no busy loop, and at most an hour, for timestamps in the far future.
-     */
+    /// Returns the delay from `now` until just after `last`, both in microseconds. The delay is at least a microsecond,
+    /// so that a jumping clock causes no busy loop, and at most an hour, for timestamps in the far future.
     private static Duration justAfter(long last, long now) {
         return Duration.of(Math.clamp(last - now, 1, HOUR_MICROS), ChronoUnit.MICROS)
                 .plusNanos(1);
@@ -319,7 +310,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
         }
     }
 
-    /** The time in microseconds, rounded up, by the clock that determines the age of quotes. */
+    /// The time in microseconds, rounded up, by the clock that determines the age of quotes.
     private long nowMicros() {
         if (config.clock() == ArbitrageConfig.Clock.FEED && feedMicros != Long.MIN_VALUE) {
             return feedMicros + roundedUp(context.uptime().minus(feedMicrosAt));

@@ -5,17 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The Bellman–Ford algorithm, as a search for a cycle of negative weight in a directed graph.
- *
- * <p>Source: T. Cormen, C. Leiserson, R. Rivest, C. Stein, <i>Introduction to Algorithms</i>, "The Bellman-Ford
- * algorithm". Departures: all distances start at 0, as if an additional source had an edge of weight 0 to each vertex,
- * so that the search reaches every part of the graph. An edge is relaxed only if that saves more than rounding can
- * explain. The rounds end early once no distance changes.
- */
+/// The Bellman–Ford algorithm, as a search for a cycle of negative weight in a directed graph.
+///
+/// Source: T. Cormen, C. Leiserson, R. Rivest, C. Stein, _Introduction to Algorithms_, "The Bellman-Ford algorithm".
+/// Departures: all distances start at 0, as if an additional source had an edge of weight 0 to each vertex, so that the
+/// search reaches every part of the graph. An edge is relaxed only if that saves more than rounding can explain. The
+/// rounds end early once no distance changes.
 final class BellmanFord {
 
-    /** An edge between two vertices, which are numbered from 0. */
+    /// An edge between two vertices, which are numbered from 0.
     record Edge(int from, int to, double weight) {}
 
     private final ImmutableList<Edge> edges;
@@ -24,11 +22,9 @@ final class BellmanFord {
     private final int[] predecessor;
     private final List<double[]> rounds = new ArrayList<>();
 
-    /**
-     * Relaxes all edges in their order, for one round less than there are vertices.
-     *
-     * @param rounding the largest improvement of a distance that is ignored
-     */
+    /// Relaxes all edges in their order, for one round less than there are vertices.
+    ///
+    /// @param rounding the largest improvement of a distance that is ignored
     BellmanFord(int vertices, ImmutableList<Edge> edges, double rounding) {
         this.edges = edges;
         this.rounding = rounding;
@@ -52,15 +48,13 @@ final class BellmanFord {
         return distance[edge.from()] + edge.weight() < distance[edge.to()] - rounding;
     }
 
-    /**
-     * The first edge that can still be relaxed. Without a negative cycle, the distances are final by now, and there is
-     * no such edge.
-     */
+    /// The first edge that can still be relaxed. Without a negative cycle, the distances are final by now, and there is
+    /// no such edge.
     Optional<Edge> relaxableEdge() {
         return edges.stream().filter(this::canRelax).findFirst();
     }
 
-    /** The vertices of a negative cycle, in the direction of its edges. */
+    /// The vertices of a negative cycle, in the direction of its edges.
     Optional<ImmutableList<Integer>> negativeCycle() {
         return relaxableEdge().map(this::cycleBefore);
     }
@@ -78,7 +72,7 @@ final class BellmanFord {
                 .reverse();
     }
 
-    /** The distance of a vertex after a round. Rounds are numbered from 1. */
+    /// The distance of a vertex after a round. Rounds are numbered from 1.
     double distanceAfter(int round, int vertex) {
         return rounds.get(round - 1)[vertex];
     }

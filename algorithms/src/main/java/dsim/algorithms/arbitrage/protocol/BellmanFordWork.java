@@ -5,16 +5,14 @@ import dsim.actor.Observation;
 import dsim.algorithms.pricefeed.market.Currency;
 import dsim.trace.Captioned;
 
-/**
- * How Bellman–Ford found a detector's first cycle. For a large graph, the lists contain only a part of the work.
- *
- * @param vertexCount the number of currencies in the whole graph
- * @param edgeCount the number of exchanges in the whole graph
- * @param exchanges the edges, in the order in which each round relaxes them
- * @param currencies the currencies whose distances the rounds list, including both ends of the relaxable edge
- * @param rounds the first rounds and the last round
- * @param relaxable an edge that can still be relaxed after the last round
- */
+/// How Bellman–Ford found a detector's first cycle. For a large graph, the lists contain only a part of the work.
+///
+/// @param vertexCount the number of currencies in the whole graph
+/// @param edgeCount the number of exchanges in the whole graph
+/// @param exchanges the edges, in the order in which each round relaxes them
+/// @param currencies the currencies whose distances the rounds list, including both ends of the relaxable edge
+/// @param rounds the first rounds and the last round
+/// @param relaxable an edge that can still be relaxed after the last round
 public record BellmanFordWork(
         Cycle cycle,
         int vertexCount,
@@ -25,7 +23,7 @@ public record BellmanFordWork(
         Exchange relaxable)
         implements Observation, Captioned {
 
-    /** An edge of the graph. */
+    /// An edge of the graph.
     public record Exchange(Step step, double weight) {
 
         public String route() {

@@ -10,11 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Searches for a cycle that pays although each exchange is charged the {@linkplain Rounding rounding error} of its own
- * price. In a table of rounded prices, this search follows every quote. So it keeps the digits and the error of each
- * price until they change.
- */
+/// Searches for a cycle that pays although each exchange is charged the [rounding error][Rounding] of its own price. In
+/// a table of rounded prices, this search follows every quote. So it keeps the digits and the error of each price until
+/// they change.
 final class ClearCycleSearch {
 
     private static final int SEARCHES_MAX = 100;
@@ -22,18 +20,18 @@ final class ClearCycleSearch {
     private final Rates rates;
     private final NoCycleProof proof;
 
-    /** The digits of the price of each exchange by its {@linkplain Rates#step number}; null if it is impossible. */
+    /// The digits of the price of each exchange by its [number][Rates#step]; null if it is impossible.
     private @Nullable Digits[] digits = new Digits[0];
 
-    /** The rounding error of each possible exchange, at the {@link #precision} of the table. */
+    /// The rounding error of each possible exchange, at the [#precision] of the table.
     private double[] errors = new double[0];
 
     private @Nullable Precision precision;
 
-    /** The exchanges whose prices have changed since the last search. */
+    /// The exchanges whose prices have changed since the last search.
     private final BitSet changed = new BitSet();
 
-    /** How many exchanges have a price of each length. */
+    /// How many exchanges have a price of each length.
     private final Multiset<Digits> lengths = LinkedHashMultiset.create();
 
     ClearCycleSearch(Rates rates) {
@@ -41,12 +39,12 @@ final class ClearCycleSearch {
         this.proof = new NoCycleProof(rates);
     }
 
-    /** Notes that an exchange has another price, or has become possible or impossible. */
+    /// Notes that an exchange has another price, or has become possible or impossible.
     void onChange(int step) {
         changed.set(step);
     }
 
-    /** Searches among the current rates, of which at least one must be possible. */
+    /// Searches among the current rates, of which at least one must be possible.
     Optional<Cycle> cycle() {
         updateErrors();
         if (proof.holds(step -> rates.cost(step) + errors[step])) {

@@ -9,16 +9,14 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/**
- * A sequence of exchanges that returns to its first currency and passes each currency once, in trading order. It begins
- * with the dollar if it contains it, otherwise with the alphabetically first currency, so that the same opportunity
- * always has the same text.
- *
- * @param steps at least two; each sells what the previous one bought
- */
+/// A sequence of exchanges that returns to its first currency and passes each currency once, in trading order. It
+/// begins with the dollar if it contains it, otherwise with the alphabetically first currency, so that the same
+/// opportunity always has the same text.
+///
+/// @param steps at least two; each sells what the previous one bought
 public record Cycle(ImmutableList<Step> steps) {
 
-    /** Fewer steps first, then the larger factor, then alphabetical order. */
+    /// Fewer steps first, then the larger factor, then alphabetical order.
     static final Comparator<Cycle> BETTER_FIRST = Comparator.<Cycle>comparingInt(
                     cycle -> cycle.steps().size())
             .thenComparing(Cycle::factor, Comparator.reverseOrder())
@@ -26,7 +24,7 @@ public record Cycle(ImmutableList<Step> steps) {
 
     private static final Currency USD = Currency.of("USD");
 
-    /** Rotates the steps to the canonical beginning. */
+    /// Rotates the steps to the canonical beginning.
     public Cycle {
         int first = 0;
         for (int i = 0; i < steps.size(); i++) {
@@ -53,7 +51,7 @@ public record Cycle(ImmutableList<Step> steps) {
         return !other.equals(USD) && (one.equals(USD) || one.compareTo(other) < 0);
     }
 
-    /** The currencies in trading order; the last is exchanged for the first. Equal lists are the same opportunity. */
+    /// The currencies in trading order; the last is exchanged for the first. Equal lists are the same opportunity.
     public ImmutableList<Currency> currencies() {
         ImmutableList.Builder<Currency> currencies = ImmutableList.builderWithExpectedSize(steps.size());
         for (int i = 0; i < steps.size(); i++) {
@@ -62,19 +60,19 @@ public record Cycle(ImmutableList<Step> steps) {
         return currencies.build();
     }
 
-    /** The amount obtained for one unit after all fees, to 34 digits. */
+    /// The amount obtained for one unit after all fees, to 34 digits.
     public BigDecimal factor() {
         return product(false).divide(product(true), MathContext.DECIMAL128);
     }
 
-    /** The factor minus one. Exact but for one rounding, also where it is tiny. */
+    /// The factor minus one. Exact but for one rounding, also where it is tiny.
     public double profit() {
         BigDecimal got = product(false);
         BigDecimal paid = product(true);
         return got.subtract(paid).divide(paid, MathContext.DECIMAL64).doubleValue();
     }
 
-    /** The natural logarithm of the factor. */
+    /// The natural logarithm of the factor.
     public double logFactor() {
         return StrictMath.log1p(profit());
     }
@@ -92,7 +90,7 @@ public record Cycle(ImmutableList<Step> steps) {
         return product;
     }
 
-    /** The currencies, such as {@code USD → EUR → CAD → USD}. */
+    /// The currencies, such as `USD → EUR → CAD → USD`.
     public String route() {
         return currencies().stream().map(Currency::toString).collect(Collectors.joining(" → ")) + " → "
                 + steps.getFirst().from();
@@ -103,7 +101,7 @@ public record Cycle(ImmutableList<Step> steps) {
         return route() + " × " + factor().round(new MathContext(13)).toPlainString();
     }
 
-    /** Whether another cycle of the same route differs only in the times of its quotes. */
+    /// Whether another cycle of the same route differs only in the times of its quotes.
     boolean hasPricesOf(Cycle other) {
         for (int i = 0; i < steps.size(); i++) {
             Step own = steps.get(i);
@@ -117,12 +115,12 @@ public record Cycle(ImmutableList<Step> steps) {
         return true;
     }
 
-    /** Whether the prices were quoted at different times. */
+    /// Whether the prices were quoted at different times.
     public boolean mixesTimes() {
         return steps.stream().map(step -> step.quote().micros()).distinct().count() > 1;
     }
 
-    /** Whether the prices come from an exchange. */
+    /// Whether the prices come from an exchange.
     public boolean isExact() {
         return steps.getFirst().quote().offer().isExact();
     }
@@ -132,12 +130,12 @@ public record Cycle(ImmutableList<Step> steps) {
                 ImmutableList.copyOf(Lists.transform(steps, step -> new Step(step.quote(), step.isInverse()))));
     }
 
-    /** The fee below which the cycle pays. It is negative if the cycle loses even without a fee. */
+    /// The fee below which the cycle pays. It is negative if the cycle loses even without a fee.
     public double breakEvenFee() {
         return 1 - StrictMath.pow(beforeFees().factor().doubleValue(), -1.0 / steps.size());
     }
 
-    /** The largest amount of the first currency that can go round at these prices; 0 if it is unknown. */
+    /// The largest amount of the first currency that can go round at these prices; 0 if it is unknown.
     public double capacity() {
         double capacity = Double.POSITIVE_INFINITY;
         double perUnit = 1;

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps the tickers of an exchange, and enters them into a {@link QuoteBoard} as one quote for each direction. */
+/// Keeps the tickers of an exchange, and enters them into a [QuoteBoard] as one quote for each direction.
 public final class ExchangeBook {
 
     private final QuoteBoard board;
@@ -18,7 +18,7 @@ public final class ExchangeBook {
         this.board = board;
     }
 
-    /** Replaces the prices of a pair. Returns false if the board has no room for its currencies. */
+    /// Replaces the prices of a pair. Returns false if the board has no room for its currencies.
     public boolean put(Ticker ticker, long micros) {
         Pair pair = ticker.pair();
         if (ticker.hasPrice()) {
@@ -38,10 +38,8 @@ public final class ExchangeBook {
         return quote.map(board::replace).orElse(true);
     }
 
-    /**
-     * The better way to exchange A for B: to sell at the bid of A/B, or to buy at the ask of B/A. Most exchanges list
-     * only one of them.
-     */
+    /// The better way to exchange A for B: to sell at the bid of A/B, or to buy at the ask of B/A. Most exchanges list
+    /// only one of them.
     public static Optional<Quote> quote(Ticker direct, Ticker reversed, long micros) {
         if (reversed.ask() > 0 && 1 / reversed.ask() > direct.bid()) {
             return Optional.of(

@@ -4,14 +4,12 @@ import dsim.algorithms.pricefeed.market.Quote;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * A cycle with its profit and its rounding error. Both are slow to compute, and a feed often repeats a price, so they
- * are kept until a price changes.
- *
- * @param profit the {@link Cycle#profit}
- * @param logFactor the {@link Cycle#logFactor}
- * @param error how much {@link Rounding} may have added to {@code logFactor}, judged by the cycle's own prices
- */
+/// A cycle with its profit and its rounding error. Both are slow to compute, and a feed often repeats a price, so they
+/// are kept until a price changes.
+///
+/// @param profit the [Cycle#profit]
+/// @param logFactor the [Cycle#logFactor]
+/// @param error how much [Rounding] may have added to `logFactor`, judged by the cycle's own prices
 public record Gain(Cycle cycle, double profit, double logFactor, double error) {
 
     public static Gain of(Cycle cycle) {
@@ -20,20 +18,18 @@ public record Gain(Cycle cycle, double profit, double logFactor, double error) {
                 cycle, profit, StrictMath.log1p(profit), cycle.isExact() ? 0 : Rounding.error(cycle, List.of()));
     }
 
-    /** The gain of the same route with other quotes. */
+    /// The gain of the same route with other quotes.
     public Gain requoted(Cycle now) {
         return now.hasPricesOf(cycle) ? new Gain(now, profit, logFactor, error) : of(now);
     }
 
-    /** Whether the cycle might gain nothing at the prices before their rounding. */
+    /// Whether the cycle might gain nothing at the prices before their rounding.
     boolean mayBeRounding() {
         return !cycle.isExact() && logFactor <= error;
     }
 
-    /**
-     * Like {@link #mayBeRounding()}. But a cycle's prices may all look round by chance, so the table then shows their
-     * precision.
-     */
+    /// Like [#mayBeRounding()]. But a cycle's prices may all look round by chance, so the table then shows their
+    /// precision.
     public boolean mayBeRounding(Supplier<List<Quote>> table) {
         return !cycle.isExact() && logFactor <= (error == 0 ? Rounding.error(cycle, table.get()) : error);
     }

@@ -10,38 +10,32 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the best profitable cycle: the one with the fewest steps and, among these, the largest factor.
- *
- * <p>For each unsettled step, the minimum costs of returning from its end to its beginning in exactly 1, 2, 3, ...
- * steps bound the length of a profitable cycle through it. These walks may pass a currency twice; a depth-first search
- * bounded by their costs finds the cycle itself.
- *
- * <p>If many cycles gain less than the user's tolerance, finding a long cycle above it is as hard as finding a longest
- * path. So the effort for long cycles is limited. Once it has run out, the search considers only short cycles.
- *
- * <p>To find the wrong rate, the detector compares each step of the cycle with the indirect exchanges between the same
- * two currencies. For EUR → USD, one indirect exchange is EUR → GBP → USD. The detector blames the step whose rate is
- * farthest above the median of its indirect rates.
- */
+/// Finds the best profitable cycle: the one with the fewest steps and, among these, the largest factor.
+///
+/// For each unsettled step, the minimum costs of returning from its end to its beginning in exactly 1, 2, 3, ... steps
+/// bound the length of a profitable cycle through it. These walks may pass a currency twice; a depth-first search
+/// bounded by their costs finds the cycle itself.
+///
+/// If many cycles gain less than the user's tolerance, finding a long cycle above it is as hard as finding a longest
+/// path. So the effort for long cycles is limited. Once it has run out, the search considers only short cycles.
+///
+/// To find the wrong rate, the detector compares each step of the cycle with the indirect exchanges between the same
+/// two currencies. For EUR → USD, one indirect exchange is EUR → GBP → USD. The detector blames the step whose rate is
+/// farthest above the median of its indirect rates.
 public final class NegativeCycleSearch {
 
-    /**
-     * The maximum number of currencies tried in one depth-first search. Without noise between quotes, as many are tried
-     * as the cycle has steps.
-     */
+    /// The maximum number of currencies tried in one depth-first search. Without noise between quotes, as many are
+    /// tried as the cycle has steps.
     private static final int TRIES = 100_000;
 
-    /** Cycles with at most this many steps are always found. */
+    /// Cycles with at most this many steps are always found.
     public static final int SHORT = 3;
 
-    /**
-     * The number of costs that one search for long cycles may look up. It suffices for a single cycle through all
-     * currencies.
-     */
+    /// The number of costs that one search for long cycles may look up. It suffices for a single cycle through all
+    /// currencies.
     private static final long EFFORT_MAX = 20_000_000;
 
-    /** If the costs of two cycles differ by more, the cheaper one has the larger factor. */
+    /// If the costs of two cycles differ by more, the cheaper one has the larger factor.
     private static final double ROUNDING = 1e-9;
 
     private final Rates rates;
@@ -69,7 +63,7 @@ public final class NegativeCycleSearch {
         this.tolerance = rules.toleranceOfCycle();
     }
 
-    /** The best cycle without excluded steps. */
+    /// The best cycle without excluded steps.
     Optional<Cycle> best() {
         best = null;
         searchUpTo(SHORT);
@@ -79,7 +73,7 @@ public final class NegativeCycleSearch {
         return Optional.ofNullable(best);
     }
 
-    /** Whether the search no longer considers cycles of more than {@link #SHORT} steps. */
+    /// Whether the search no longer considers cycles of more than [#SHORT] steps.
     boolean hasGivenUp() {
         return hasGivenUp;
     }
@@ -92,7 +86,7 @@ public final class NegativeCycleSearch {
         }
     }
 
-    /** Searches for a cycle through a step that is better than the best so far. */
+    /// Searches for a cycle through a step that is better than the best so far.
     private void searchThrough(int step) {
         source = Rates.from(step);
         int start = Rates.to(step);
@@ -120,7 +114,7 @@ public final class NegativeCycleSearch {
         }
     }
 
-    /** The cost below which a cycle of this length is better than the best so far. */
+    /// The cost below which a cycle of this length is better than the best so far.
     private double toBeat(int steps) {
         Cycle found = best;
         return found == null || found.steps().size() > steps ? -tolerance : Math.min(-tolerance, bestCost + ROUNDING);
@@ -131,13 +125,13 @@ public final class NegativeCycleSearch {
         return found == null ? stepsMax : found.steps().size();
     }
 
-    /** The cost of a step; {@link Rates#IMPOSSIBLE} while the step is excluded. */
+    /// The cost of a step; [Rates#IMPOSSIBLE] while the step is excluded.
     double cost(int step) {
         effort++;
         return potentials.isHeld(step) ? Rates.IMPOSSIBLE : rates.cost(step);
     }
 
-    /** The minimum costs from every slot to the source with one step more. */
+    /// The minimum costs from every slot to the source with one step more.
     private double[] oneStepMore(double[] costs) {
         double[] more = new double[costs.length];
         for (int slot = 0; slot < costs.length; slot++) {
@@ -155,7 +149,7 @@ public final class NegativeCycleSearch {
         return cheapest;
     }
 
-    /** Searches for a profitable cycle of a given length through a step, and keeps the best one. */
+    /// Searches for a profitable cycle of a given length through a step, and keeps the best one.
     private boolean findThrough(int step, int steps) {
         isFound = false;
         least = toBeat(steps);
@@ -168,7 +162,7 @@ public final class NegativeCycleSearch {
         return isFound;
     }
 
-    /** Extends the path by a currency, with this number of steps left to the source. */
+    /// Extends the path by a currency, with this number of steps left to the source.
     private void extend(int at, double spent, int stepsLeft) {
         enter(at);
         if (stepsLeft == 1) {
@@ -198,7 +192,7 @@ public final class NegativeCycleSearch {
         isOnPath.clear(slot);
     }
 
-    /** Closes the path at the source. */
+    /// Closes the path at the source.
     private void finish(double cost) {
         if (cost < least) {
             Cycle cycle = cycle();
@@ -221,13 +215,11 @@ public final class NegativeCycleSearch {
         return new Cycle(steps.build());
     }
 
-    /**
-     * The step of a cycle whose quote probably deviates: the one whose rate exceeds the rate by other routes the most.
-     * That is the median over all routes of two steps, or of three if there are none of two; a step without other
-     * routes counts with the profit of the cycle. If several are close to the maximum, the one between the currencies
-     * with the fewest quotes. The additional fees of a longer route do not count, because they would make every direct
-     * rate look too good.
-     */
+    /// The step of a cycle whose quote probably deviates: the one whose rate exceeds the rate by other routes the most.
+    /// That is the median over all routes of two steps, or of three if there are none of two; a step without other
+    /// routes counts with the profit of the cycle. If several are close to the maximum, the one between the currencies
+    /// with the fewest quotes. The additional fees of a longer route do not count, because they would make every direct
+    /// rate look too good.
     int suspect(Cycle cycle) {
         double profit = cycle.beforeFees().logFactor();
         List<Integer> steps = new ArrayList<>();
@@ -274,7 +266,7 @@ public final class NegativeCycleSearch {
         return costs.build().toArray();
     }
 
-    /** Routes that contain the step itself are excluded. */
+    /// Routes that contain the step itself are excluded.
     private double[] inThreeSteps(int step) {
         int from = Rates.from(step);
         int to = Rates.to(step);

@@ -3,13 +3,10 @@ package dsim.algorithms.arbitrage.protocol;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
-/**
- * Spares a {@link BellmanFordSearch} that would find nothing. If distances exist that no exchange can shorten, there is
- * no negative cycle. The distances of the last proof mostly still fit after a quote, so a proof takes about one round.
- *
- * <p>Unlike {@link Potentials}, it need not be told which costs have changed. So it suits fees that depend on all
- * prices.
- */
+/// Spares a [BellmanFordSearch] that would find nothing. If distances exist that no exchange can shorten, there is no
+/// negative cycle. The distances of the last proof mostly still fit after a quote, so a proof takes about one round.
+///
+/// Unlike [Potentials], it need not be told which costs have changed. So it suits fees that depend on all prices.
 final class NoCycleProof {
 
     private static final int ROUNDS_MAX = 8;
@@ -21,11 +18,9 @@ final class NoCycleProof {
         this.rates = rates;
     }
 
-    /**
-     * Tries to prove that no cycle has a negative cost. If that fails, there may still be none.
-     *
-     * @param cost the cost of the exchange with a {@linkplain Rates#step number}
-     */
+    /// Tries to prove that no cycle has a negative cost. If that fails, there may still be none.
+    ///
+    /// @param cost the cost of the exchange with a [number][Rates#step]
     boolean holds(IntToDoubleFunction cost) {
         if (distances.length < rates.size()) {
             distances = Arrays.copyOf(distances, rates.size());
@@ -39,7 +34,7 @@ final class NoCycleProof {
         return false;
     }
 
-    /** Relaxes each exchange once, and says whether a distance has changed. */
+    /// Relaxes each exchange once, and says whether a distance has changed.
     private boolean relax(IntToDoubleFunction cost) {
         boolean hasChanged = false;
         for (int from = 0; from < distances.length; from++) {

@@ -9,16 +9,14 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Proves that no cycle is profitable without enumerating cycles: assigns a potential to each currency such that no
- * exchange costs less than the difference of its potentials. Exchanges that become cheaper are settled one by one:
- * potentials are lowered along the exchanges that follow, the lowest first. If that would lower the potential where it
- * began, a cycle is profitable, and the exchange stays unsettled.
- *
- * <p>Source: S. Cotton, O. Maler, <i>Fast and Flexible Difference Constraint Propagation for DPLL(T)</i>, SAT 2006,
- * based on Johnson's potentials (J. ACM 24(1), 1977). The effort depends on the currencies affected, not on the size of
- * the table.
- */
+/// Proves that no cycle is profitable without enumerating cycles: assigns a potential to each currency such that no
+/// exchange costs less than the difference of its potentials. Exchanges that become cheaper are settled one by one:
+/// potentials are lowered along the exchanges that follow, the lowest first. If that would lower the potential where it
+/// began, a cycle is profitable, and the exchange stays unsettled.
+///
+/// Source: S. Cotton, O. Maler, _Fast and Flexible Difference Constraint Propagation for DPLL(T)_, SAT 2006, based on
+/// Johnson's potentials (J. ACM 24(1), 1977). The effort depends on the currencies affected, not on the size of the
+/// table.
 final class Potentials {
 
     private final Rates rates;
@@ -26,7 +24,7 @@ final class Potentials {
     private final NavigableSet<Integer> unsettled = new TreeSet<>();
     private final BitSet held = new BitSet();
 
-    /** For each unsettled exchange, a path from its end back to its beginning with which it forms a negative cycle. */
+    /// For each unsettled exchange, a path from its end back to its beginning with which it forms a negative cycle.
     private final Map<Integer, int[]> waysBack = new HashMap<>();
 
     private double[] values = new double[0];
@@ -36,28 +34,26 @@ final class Potentials {
     private int[] touched = new int[0];
     private int touchedCount;
 
-    /**
-     * Potentials for a table.
-     *
-     * @param slack tolerance for rounding
-     */
+    /// Potentials for a table.
+    ///
+    /// @param slack tolerance for rounding
     Potentials(Rates rates, double slack) {
         this.rates = rates;
         this.slack = slack;
     }
 
-    /** Marks an exchange that has become cheaper. */
+    /// Marks an exchange that has become cheaper.
     void unsettle(int step) {
         unsettled.add(step);
     }
 
-    /** Excludes an exchange from all cycles. */
+    /// Excludes an exchange from all cycles.
     void hold(int step) {
         held.set(step);
         unsettled.remove(step);
     }
 
-    /** Includes an exchange again. */
+    /// Includes an exchange again.
     void release(int step) {
         held.clear(step);
         unsettled.add(step);
@@ -67,12 +63,12 @@ final class Potentials {
         return held.get(step);
     }
 
-    /** The unsettled exchanges. Every profitable cycle without excluded exchanges contains one of them. */
+    /// The unsettled exchanges. Every profitable cycle without excluded exchanges contains one of them.
     Set<Integer> unsettled() {
         return unsettled;
     }
 
-    /** Settles exchanges as far as possible; true if none is left. */
+    /// Settles exchanges as far as possible; true if none is left.
     boolean settle() {
         if (values.length < rates.size()) {
             int size = rates.size();
@@ -94,7 +90,7 @@ final class Potentials {
         return unsettled.isEmpty();
     }
 
-    /** Whether the negative cycle that kept an exchange unsettled still exists. */
+    /// Whether the negative cycle that kept an exchange unsettled still exists.
     private boolean hasWayBack(int step) {
         int[] way = waysBack.isEmpty() ? null : waysBack.get(step);
         if (way == null) {
@@ -138,7 +134,7 @@ final class Potentials {
         return settles;
     }
 
-    /** The path from the end of an exchange to its beginning, which is one exchange from the given slot. */
+    /// The path from the end of an exchange to its beginning, which is one exchange from the given slot.
     private int[] way(int last, int step) {
         int[] way = new int[touchedCount + 1];
         int count = 0;
@@ -156,7 +152,7 @@ final class Potentials {
         falls[slot] = fall;
     }
 
-    /** The slot with the largest decrease that is not final yet; -1 if there is none. */
+    /// The slot with the largest decrease that is not final yet; -1 if there is none.
     private int lowest() {
         int lowest = -1;
         for (int i = 0; i < touchedCount; i++) {
@@ -168,7 +164,7 @@ final class Potentials {
         return lowest;
     }
 
-    /** Lowers the potentials that are one exchange away; false if that includes the source. */
+    /// Lowers the potentials that are one exchange away; false if that includes the source.
     private boolean lower(int from, int source) {
         double[] costs = rates.costs();
         double value = values[from] + falls[from];

@@ -15,73 +15,69 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntToDoubleFunction;
 
-/**
- * The quotes in effect and the profitable cycles among them.
- *
- * <p>A cycle is profitable if the logarithm of its factor exceeds the tolerance. The {@link Search} decides which
- * profitable cycle is found first. One cycle is reported per deviating quote: the step that is probably wrong
- * ({@link NegativeCycleSearch#suspect}) is excluded while the cycle lasts, and the search continues without it. For a
- * new table the result does not depend on the order of the quotes. A cycle lasts while it is profitable, also at other
- * prices.
- *
- * <p>Logarithms only guide the search. The exact product of the prices decides whether a cycle is profitable, so
- * rounding never creates an opportunity, at any tolerance.
- *
- * <p>This search stops at 100 cycles. That limit can hide a large gain, and so can a step that was excluded for a mere
- * {@linkplain Rounding rounding error}. In both cases, a second search looks at all steps for a cycle that gains more
- * than every known cycle. A price such as 0.0007 can feign a larger gain than a real opportunity has. So if rounding
- * explains all known cycles, a last search looks for a {@linkplain ClearCycleSearch clear gain} of any size.
- *
- * <p>The search may miss profits below about 1e-15.
- */
+/// The quotes in effect and the profitable cycles among them.
+///
+/// A cycle is profitable if the logarithm of its factor exceeds the tolerance. The [Search] decides which profitable
+/// cycle is found first. One cycle is reported per deviating quote: the step that is probably wrong
+/// ([NegativeCycleSearch#suspect]) is excluded while the cycle lasts, and the search continues without it. For a new
+/// table the result does not depend on the order of the quotes. A cycle lasts while it is profitable, also at other
+/// prices.
+///
+/// Logarithms only guide the search. The exact product of the prices decides whether a cycle is profitable, so rounding
+/// never creates an opportunity, at any tolerance.
+///
+/// This search stops at 100 cycles. That limit can hide a large gain, and so can a step that was excluded for a mere
+/// [rounding error][Rounding]. In both cases, a second search looks at all steps for a cycle that gains more than every
+/// known cycle. A price such as 0.0007 can feign a larger gain than a real opportunity has. So if rounding explains all
+/// known cycles, a last search looks for a [clear gain][ClearCycleSearch] of any size.
+///
+/// The search may miss profits below about 1e-15.
 public final class QuoteBoard {
 
-    /** Once the board tracks this many cycles, it adds only cycles with a larger gain, up to twice this number. */
+    /// Once the board tracks this many cycles, it adds only cycles with a larger gain, up to twice this number.
     public static final int CYCLES_MAX = 100;
 
-    /**
-     * The fee of the second search, as a share of the gain to beat. A cycle pays the fee at least twice, so it must
-     * gain a fifth more.
-     */
+    /// The fee of the second search, as a share of the gain to beat. A cycle pays the fee at least twice, so it must
+    /// gain a fifth more.
     private static final double FEE = 0.6;
 
     public enum Outcome {
-        /** The quote is in effect. */
+        /// The quote is in effect.
         IN_FORCE,
-        /** The quote exceeds the maximum age. */
+        /// The quote exceeds the maximum age.
         STALE,
-        /** A newer quote of the same pair was received before. */
+        /// A newer quote of the same pair was received before.
         OUT_OF_ORDER,
-        /** The maximum number of currencies is reached. */
+        /// The maximum number of currencies is reached.
         TOO_MANY_CURRENCIES
     }
 
     public enum Change {
-        /** The cycle has become profitable. */
+        /// The cycle has become profitable.
         FOUND,
-        /** The cycle is still profitable, at other prices. */
+        /// The cycle is still profitable, at other prices.
         REPRICED,
-        /** The cycle is no longer profitable. */
+        /// The cycle is no longer profitable.
         UNPROFITABLE,
         EXPIRED
     }
 
-    /** A change of a cycle. If the cycle has ended, it has its last prices. */
+    /// A change of a cycle. If the cycle has ended, it has its last prices.
     public record Update(Change change, Cycle cycle) {}
 
-    /** A profitable cycle. */
+    /// A profitable cycle.
     private static final class Tracked {
 
-        /** The {@linkplain Rates#step numbers} of its steps. */
+        /// The [numbers][Rates#step] of its steps.
         final int[] steps;
 
-        /** The {@linkplain Rates#bit bits} of its steps. */
+        /// The [bits][Rates#bit] of its steps.
         final long bits;
 
-        /** The step that is excluded while the cycle lasts. */
+        /// The step that is excluded while the cycle lasts.
         final int suspect;
 
-        /** The cycle at its latest quotes. */
+        /// The cycle at its latest quotes.
         Gain gain;
 
         Tracked(Gain gain, int[] steps, int suspect) {
@@ -101,7 +97,7 @@ public final class QuoteBoard {
     private final NoCycleProof noLargerCycle;
     private final Map<ImmutableList<Currency>, Tracked> tracked = new LinkedHashMap<>();
 
-    /** The values of {@link #tracked}. Each quote goes through all of them, which is quicker in an array. */
+    /// The values of [#tracked]. Each quote goes through all of them, which is quicker in an array.
     private Tracked[] inOrder = {};
 
     private final Search method;
@@ -110,14 +106,14 @@ public final class QuoteBoard {
     private Optional<BellmanFordWork> firstWork = Optional.empty();
     private boolean isLimitReached;
 
-    /** Whether the last search has found nothing, and no price or cycle has changed since. */
+    /// Whether the last search has found nothing, and no price or cycle has changed since.
     private boolean isSearched;
 
     public QuoteBoard(QuoteRules rules, Search method) {
         this(rules, method, true, true, Fee.NONE, Rates.MOST_OF_FEED);
     }
 
-    /** Creates an empty board with a detector's rules. */
+    /// Creates an empty board with a detector's rules.
     public QuoteBoard(ArbitrageConfig config) {
         this(
                 config.isOnExchange() ? config.rules().onExchange() : config.rules(),
@@ -161,11 +157,9 @@ public final class QuoteBoard {
         return triangles;
     }
 
-    /**
-     * Adds a quote. Its age counts from its timestamp or from now, whichever is earlier.
-     *
-     * @param nowMicros the time, rounded up
-     */
+    /// Adds a quote. Its age counts from its timestamp or from now, whichever is earlier.
+    ///
+    /// @param nowMicros the time, rounded up
     public Outcome put(Quote quote, long nowMicros) {
         int market = rates.market(quote);
         if (market < 0) {
@@ -181,7 +175,7 @@ public final class QuoteBoard {
         return Outcome.IN_FORCE;
     }
 
-    /** Puts a quote into effect whatever its timestamp is. Returns false if there are too many currencies. */
+    /// Puts a quote into effect whatever its timestamp is. Returns false if there are too many currencies.
     boolean replace(Quote quote) {
         int market = rates.market(quote);
         if (market >= 0) {
@@ -190,7 +184,7 @@ public final class QuoteBoard {
         return market >= 0;
     }
 
-    /** Removes the quote for selling the base of a pair. */
+    /// Removes the quote for selling the base of a pair.
     void withdraw(Pair pair) {
         int from = rates.slot(pair.base());
         int to = rates.slot(pair.in());
@@ -203,28 +197,26 @@ public final class QuoteBoard {
         return nowMicros - rules.maxAgeMicros();
     }
 
-    /** The last microsecond in which the oldest quote is in effect; empty if there is no quote. */
+    /// The last microsecond in which the oldest quote is in effect; empty if there is no quote.
     OptionalLong nextExpiry() {
         return rates.isQuoted() ? OptionalLong.of(rates.oldestMicros() + rules.maxAgeMicros()) : OptionalLong.empty();
     }
 
-    /** Accepts quotes with any timestamp again, as after a restart of the feed. */
+    /// Accepts quotes with any timestamp again, as after a restart of the feed.
     void forgetOrder() {
         rates.forgetOrder();
     }
 
-    /**
-     * Removes expired quotes and searches for cycles.
-     *
-     * @param nowMicros the time, rounded up
-     * @return changes of known cycles, then the new cycles
-     */
+    /// Removes expired quotes and searches for cycles.
+    ///
+    /// @param nowMicros the time, rounded up
+    /// @return changes of known cycles, then the new cycles
     public ImmutableList<Update> update(long nowMicros) {
         rates.expire(oldestValid(nowMicros));
         return update();
     }
 
-    /** Searches for cycles among quotes that do not expire. */
+    /// Searches for cycles among quotes that do not expire.
     public ImmutableList<Update> update() {
         List<Update> updates = new ArrayList<>();
         for (Tracked each : requoted()) {
@@ -237,7 +229,7 @@ public final class QuoteBoard {
         return ImmutableList.copyOf(updates);
     }
 
-    /** Tracks the new cycles, and adds them to the updates. */
+    /// Tracks the new cycles, and adds them to the updates.
     private void searchCycles(List<Update> updates) {
         while (tracked.size() < CYCLES_MAX) {
             Optional<Cycle> cycle = method == Search.BELLMAN_FORD ? byBellmanFord() : shortestCycle();
@@ -280,10 +272,8 @@ public final class QuoteBoard {
         return new Update(Change.FOUND, cycle);
     }
 
-    /**
-     * Searches for a cycle that gains more than all tracked cycles. It charges a fee for each exchange, so that the
-     * known cycles disappear, and raises the fee until no cycle is left.
-     */
+    /// Searches for a cycle that gains more than all tracked cycles. It charges a fee for each exchange, so that the
+    /// known cycles disappear, and raises the fee until no cycle is left.
     private Optional<Cycle> largerCycle() {
         Optional<Cycle> largest = Optional.empty();
         Optional<Cycle> next = beating(
@@ -330,25 +320,23 @@ public final class QuoteBoard {
         return cycle;
     }
 
-    /** How Bellman–Ford found its first cycle, once it has found one. */
+    /// How Bellman–Ford found its first cycle, once it has found one.
     Optional<BellmanFordWork> firstWork() {
         return firstWork;
     }
 
-    /** Whether the last update found more profitable cycles than can be tracked. */
+    /// Whether the last update found more profitable cycles than can be tracked.
     boolean isLimitReached() {
         return isLimitReached;
     }
 
-    /**
-     * Whether the search has become less exact, so that it finds a long cycle only if that cycle gains far more than
-     * the tolerance.
-     */
+    /// Whether the search has become less exact, so that it finds a long cycle only if that cycle gains far more than
+    /// the tolerance.
     boolean hasGivenUp() {
         return search.hasGivenUp();
     }
 
-    /** The tracked cycles for which a quote has changed since the last update. */
+    /// The tracked cycles for which a quote has changed since the last update.
     private List<Tracked> requoted() {
         long bits = rates.takeRequoted();
         List<Tracked> requoted = new ArrayList<>();
@@ -360,7 +348,7 @@ public final class QuoteBoard {
         return requoted;
     }
 
-    /** Whether all quotes of a cycle are still in effect. */
+    /// Whether all quotes of a cycle are still in effect.
     private boolean isUpToDate(Tracked known) {
         for (int i = 0; i < known.steps.length; i++) {
             if (!isInEffect(known.steps[i], known.gain.cycle().steps().get(i).quote())) {
@@ -370,13 +358,13 @@ public final class QuoteBoard {
         return true;
     }
 
-    /** The timestamps are compared first, because that is cheaper than comparing whole quotes. */
+    /// The timestamps are compared first, because that is cheaper than comparing whole quotes.
     private boolean isInEffect(int step, Quote quote) {
         Quote now = rates.cost(step) == Rates.IMPOSSIBLE ? null : rates.quote(step);
         return now != null && now.micros() == quote.micros() && Objects.equals(now, quote);
     }
 
-    /** Gives a cycle its current quotes, or ends it. */
+    /// Gives a cycle its current quotes, or ends it.
     private Update review(Tracked known) {
         ImmutableList.Builder<Step> steps = ImmutableList.builderWithExpectedSize(known.steps.length);
         for (int i = 0; i < known.steps.length; i++) {

@@ -12,29 +12,27 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The quotes in effect and the cost of each exchange: minus the logarithm of its rate, so that costs add up where rates
- * multiply. The cost includes the fee, and the tolerance of its price, so that the search never follows a mere rounding
- * error.
- *
- * <p>Currencies have slots from 0 in the order of their first quote. The exchange from slot a to slot b, and the pair
- * a/b, have the number {@code a << 10 | b}. Stored in plain arrays because this is the hot path of the detector.
- */
+/// The quotes in effect and the cost of each exchange: minus the logarithm of its rate, so that costs add up where
+/// rates multiply. The cost includes the fee, and the tolerance of its price, so that the search never follows a mere
+/// rounding error.
+///
+/// Currencies have slots from 0 in the order of their first quote. The exchange from slot a to slot b, and the pair
+/// a/b, have the number `a << 10 | b`. Stored in plain arrays because this is the hot path of the detector.
 final class Rates {
 
-    /** The maximum number of currencies in a table or on an exchange. */
+    /// The maximum number of currencies in a table or on an exchange.
     static final int MOST = 1 << 10;
 
-    /** The maximum number of currencies of a price feed: malicious datagrams could name thousands. */
+    /// The maximum number of currencies of a price feed: malicious datagrams could name thousands.
     static final int MOST_OF_FEED = 256;
 
-    /** The cost of an exchange without a quote. */
+    /// The cost of an exchange without a quote.
     static final double IMPOSSIBLE = Double.POSITIVE_INFINITY;
 
     private static final int BITS = 10;
     private static final int MASK = MOST - 1;
 
-    /** 2^32 divided by the golden ratio. Multiplying by it spreads similar numbers over the highest bits. */
+    /// 2^32 divided by the golden ratio. Multiplying by it spreads similar numbers over the highest bits.
     private static final int SPREAD = 0x9e3779b9;
 
     private static final int NOBODY = -1;
@@ -46,10 +44,10 @@ final class Rates {
     private final double feeCost;
     private final int currenciesMax;
 
-    /** Receives each exchange that has become cheaper. */
+    /// Receives each exchange that has become cheaper.
     private final IntConsumer onCheaper;
 
-    /** Receives each exchange whose price may have changed, also by a new or a removed quote. */
+    /// Receives each exchange whose price may have changed, also by a new or a removed quote.
     private final IntConsumer onChange;
 
     private final Map<Currency, Integer> slots = new HashMap<>();
@@ -59,20 +57,20 @@ final class Rates {
 
     private @Nullable Quote[] quotes = new Quote[SLOTS_AT_FIRST << BITS];
 
-    /** Pairs that once had quotes for both directions with the same timestamp. */
+    /// Pairs that once had quotes for both directions with the same timestamp.
     private final BitSet oneWay = new BitSet();
 
     private double[] logs = new double[SLOTS_AT_FIRST << BITS];
     private long[] newest = filled(SLOTS_AT_FIRST << BITS, NEVER);
     private double[] costs = filled(SLOTS_AT_FIRST << BITS, IMPOSSIBLE);
 
-    /** The {@linkplain #bit bits} of the pairs for which a quote has come or gone since {@link #takeRequoted}. */
+    /// The [bits][#bit] of the pairs for which a quote has come or gone since [#takeRequoted].
     private long requoted;
 
-    /** For each quote in effect, the time in microseconds from which its age counts. */
+    /// For each quote in effect, the time in microseconds from which its age counts.
     private long[] since = new long[SLOTS_AT_FIRST << BITS];
 
-    /** The pairs with a quote in effect, as a linked list from the oldest quote to the newest. */
+    /// The pairs with a quote in effect, as a linked list from the oldest quote to the newest.
     private int[] older = new int[SLOTS_AT_FIRST << BITS];
 
     private int[] newer = new int[SLOTS_AT_FIRST << BITS];
@@ -124,30 +122,28 @@ final class Rates {
         return currencies[slot];
     }
 
-    /** The cost of an exchange; {@link #IMPOSSIBLE} without a quote. */
+    /// The cost of an exchange; [#IMPOSSIBLE] without a quote.
     double cost(int step) {
         return costs[step];
     }
 
-    /** The part of each cost that is the fee. */
+    /// The part of each cost that is the fee.
     double feeCost() {
         return feeCost;
     }
 
-    /** The costs of all exchanges, read-only. Another array after each new currency. */
+    /// The costs of all exchanges, read-only. Another array after each new currency.
     double[] costs() {
         return costs;
     }
 
-    /** The slot of a currency; -1 if it has none. */
+    /// The slot of a currency; -1 if it has none.
     int slot(Currency currency) {
         return slots.getOrDefault(currency, NOBODY);
     }
 
-    /**
-     * The slots with which a slot has ever shared a quote, in ascending order; read-only. On an exchange, most
-     * currencies have only a few.
-     */
+    /// The slots with which a slot has ever shared a quote, in ascending order; read-only. On an exchange, most
+    /// currencies have only a few.
     int[] neighbours(int slot) {
         return neighbours[slot];
     }
@@ -162,11 +158,9 @@ final class Rates {
         }
     }
 
-    /**
-     * The number of the pair of a quote.
-     *
-     * @return -1 if there are too many currencies
-     */
+    /// The number of the pair of a quote.
+    ///
+    /// @return -1 if there are too many currencies
     int market(Quote quote) {
         int from = slotOf(quote.base());
         int to = slotOf(quote.in());
@@ -200,17 +194,17 @@ final class Rates {
         Arrays.fill(costs, before, length, IMPOSSIBLE);
     }
 
-    /** Whether a newer quote of the pair was received before. */
+    /// Whether a newer quote of the pair was received before.
     boolean isOutdated(int market, long micros) {
         return micros < newest[market];
     }
 
-    /** Records the timestamp of a quote, which may have expired. */
+    /// Records the timestamp of a quote, which may have expired.
     void recordTime(int market, long micros) {
         newest[market] = micros;
     }
 
-    /** Replaces the quote of a pair. The age of the new quote counts from {@code sinceMicros}. */
+    /// Replaces the quote of a pair. The age of the new quote counts from `sinceMicros`.
     void put(int market, Quote quote, long sinceMicros) {
         Quote before = quotes[market];
         if (before != null) {
@@ -233,14 +227,14 @@ final class Rates {
         }
     }
 
-    /** Removes all quotes whose age counts from an earlier time. */
+    /// Removes all quotes whose age counts from an earlier time.
     void expire(long micros) {
         while (oldestMarket != NOBODY && since[oldestMarket] < micros) {
             remove(oldestMarket);
         }
     }
 
-    /** Removes the quote of a pair, if it has one. */
+    /// Removes the quote of a pair, if it has one.
     void remove(int market) {
         if (quotes[market] != null) {
             unlink(market);
@@ -254,37 +248,37 @@ final class Rates {
         requoted |= bit(market);
     }
 
-    /** One of 64 bits, which is the same for both directions of a pair. Several pairs may share a bit. */
+    /// One of 64 bits, which is the same for both directions of a pair. Several pairs may share a bit.
     static long bit(int step) {
         int pair = Math.min(step, back(step));
         return 1L << ((pair * SPREAD) >>> (Integer.SIZE - 6));
     }
 
-    /** The {@linkplain #bit bits} of the pairs for which a quote has come or gone since the last call. */
+    /// The [bits][#bit] of the pairs for which a quote has come or gone since the last call.
     long takeRequoted() {
         long bits = requoted;
         requoted = 0;
         return bits;
     }
 
-    /** Whether any quote is in effect. */
+    /// Whether any quote is in effect.
     boolean isQuoted() {
         return oldestMarket != NOBODY;
     }
 
-    /** The time from which the age of the oldest quote counts. A quote must be in effect. */
+    /// The time from which the age of the oldest quote counts. A quote must be in effect.
     long oldestMicros() {
         return since[oldestMarket];
     }
 
-    /** Accepts any timestamps again. Quotes in effect stay. */
+    /// Accepts any timestamps again. Quotes in effect stay.
     void forgetOrder() {
         for (int market = 0; market < newest.length; market++) {
             newest[market] = NEVER;
         }
     }
 
-    /** Inserts a pair by its age, searching from the newest, where it nearly always belongs. */
+    /// Inserts a pair by its age, searching from the newest, where it nearly always belongs.
     private void link(int market) {
         int before = newestMarket;
         while (before != NOBODY && since[before] > since[market]) {
@@ -358,7 +352,7 @@ final class Rates {
         return step(slot(exchange.from()), slot(exchange.to()));
     }
 
-    /** All possible exchanges, each at its best price. */
+    /// All possible exchanges, each at its best price.
     List<Step> offers() {
         List<Step> offers = new ArrayList<>();
         for (int from = 0; from < size; from++) {
@@ -371,13 +365,13 @@ final class Rates {
         return offers;
     }
 
-    /** The best price for an exchange that is possible. */
+    /// The best price for an exchange that is possible.
     Step offer(int step) {
         Quote quote = quote(step);
         return new Step(quote, !quote.base().equals(currencies[from(step)]), fee);
     }
 
-    /** The quote of the {@link #offer}. */
+    /// The quote of the [#offer].
     Quote quote(int step) {
         Quote direct = quotes[step];
         Quote other = quotes[back(step)];

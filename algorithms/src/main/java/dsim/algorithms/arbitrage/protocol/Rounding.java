@@ -11,23 +11,21 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/**
- * Estimates how much of a cycle's gain can come from prices that were rounded to a few digits.
- *
- * <p>A quote does not say how it was rounded, and has lost its trailing zeros. Tables give all their prices either the
- * same number of decimals or the same number of significant digits. So the longest prices of a cycle show the precision
- * of the other prices.
- */
+/// Estimates how much of a cycle's gain can come from prices that were rounded to a few digits.
+///
+/// A quote does not say how it was rounded, and has lost its trailing zeros. Tables give all their prices either the
+/// same number of decimals or the same number of significant digits. So the longest prices of a cycle show the
+/// precision of the other prices.
 public final class Rounding {
 
     private static final int EXPONENT_MAX = 20;
 
-    /** The powers of ten that usual prices need, from the smallest. */
+    /// The powers of ten that usual prices need, from the smallest.
     private static final double[] POWERS = IntStream.rangeClosed(-EXPONENT_MAX, EXPONENT_MAX)
             .mapToDouble(exponent -> StrictMath.pow(10, exponent))
             .toArray();
 
-    /** The length of a price in decimal notation, as far as 32 bits can tell. */
+    /// The length of a price in decimal notation, as far as 32 bits can tell.
     record Digits(int significant, int decimals) {
 
         static Digits of(double price) {
@@ -42,11 +40,9 @@ public final class Rounding {
         }
     }
 
-    /**
-     * The length of the longest prices of a cycle or a table.
-     *
-     * @param isExact whether the prices are round numbers such as 1.1 and 1.25, which come from an exercise
-     */
+    /// The length of the longest prices of a cycle or a table.
+    ///
+    /// @param isExact whether the prices are round numbers such as 1.1 and 1.25, which come from an exercise
     record Precision(int significant, int decimals, boolean isExact) {
 
         static Precision of(Multiset<Digits> prices) {
@@ -62,7 +58,7 @@ public final class Rounding {
             return new Precision(significant, decimals, significant < 4 && 2 * shortPrices > prices.size());
         }
 
-        /** How much the rounding of a price may have added to the logarithm of a rate. */
+        /// How much the rounding of a price may have added to the logarithm of a rate.
         double error(double price, Digits length) {
             if (isExact) {
                 return 0;
@@ -79,21 +75,17 @@ public final class Rounding {
         return Math.abs(exponent) <= EXPONENT_MAX ? POWERS[exponent + EXPONENT_MAX] : StrictMath.pow(10, exponent);
     }
 
-    /**
-     * How much the rounding of its prices may have added to the logarithm of a cycle's factor.
-     *
-     * @param table further quotes that show the precision of the prices
-     */
+    /// How much the rounding of its prices may have added to the logarithm of a cycle's factor.
+    ///
+    /// @param table further quotes that show the precision of the prices
     static double error(Cycle cycle, List<Quote> table) {
         List<Quote> quotes = new ArrayList<>(quotes(cycle.steps()));
         quotes.addAll(table);
         return Arrays.stream(errors(quotes), 0, cycle.steps().size()).sum();
     }
 
-    /**
-     * A cycle's gain in percent, with at most so many significant digits. A feed's prices have 32 bits, which may
-     * support fewer digits.
-     */
+    /// A cycle's gain in percent, with at most so many significant digits. A feed's prices have 32 bits, which may
+    /// support fewer digits.
     public static String percent(Cycle cycle, int digitsMax) {
         double percent = 100 * cycle.profit();
         boolean isNarrow = quotes(cycle.steps()).stream().allMatch(quote -> (float) quote.price() == quote.price());
@@ -110,7 +102,7 @@ public final class Rounding {
         return Lists.transform(steps, Step::quote);
     }
 
-    /** For each quote, how much the rounding of its price may have added to the logarithm of a rate. */
+    /// For each quote, how much the rounding of its price may have added to the logarithm of a rate.
     static double[] errors(List<Quote> quotes) {
         List<Digits> lengths = new ArrayList<>(quotes.size());
         quotes.forEach(quote -> lengths.add(Digits.of(quote.price())));

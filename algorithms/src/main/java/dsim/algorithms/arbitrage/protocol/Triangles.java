@@ -5,13 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Finds the best cycle of three exchanges, whether it pays or not. Finding the best cycle of any length would be
- * NP-hard.
- */
+/// Finds the best cycle of three exchanges, whether it pays or not. Finding the best cycle of any length would be
+/// NP-hard.
 final class Triangles {
 
-    /** The same triangle must not beat itself because its costs were added in another order. */
+    /// The same triangle must not beat itself because its costs were added in another order.
     private static final double ROUNDING = 1e-13;
 
     private final Rates rates;
@@ -32,13 +30,13 @@ final class Triangles {
         }
     }
 
-    /** Forgets the triangles that {@link #better} has returned. */
+    /// Forgets the triangles that [#better] has returned.
     void reset() {
         bestCost = Rates.IMPOSSIBLE;
         needsFullScan = true;
     }
 
-    /** The best triangle at the current prices, if it beats all triangles that this method has returned before. */
+    /// The best triangle at the current prices, if it beats all triangles that this method has returned before.
     Optional<Cycle> better() {
         double before = bestCost;
         if (needsFullScan) {

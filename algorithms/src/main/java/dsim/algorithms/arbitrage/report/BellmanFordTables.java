@@ -10,7 +10,7 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
 
-/** Shows the work of Bellman–Ford as a student would write it down. */
+/// Shows the work of Bellman–Ford as a student would write it down.
 public record BellmanFordTables(BellmanFordWork work) {
 
     private static final int DECIMALS = 5;

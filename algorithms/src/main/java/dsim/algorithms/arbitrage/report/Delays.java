@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says how much later detectors saw the cycles of a simulated exchange, and which cycles had already ended by then. */
+/// Says how much later detectors saw the cycles of a simulated exchange, and which cycles had already ended by then.
 record Delays(Sightings history) {
 
-    /** With more cycles, the short answer only counts them: the first few would not be typical. */
+    /// With more cycles, the short answer only counts them: the first few would not be typical.
     private static final int SHOWN_MAX = 6;
 
-    /** How late the prices of a simulated exchange arrived, such as {@code 150 ms}; empty if none has. */
+    /// How late the prices of a simulated exchange arrived, such as `150 ms`; empty if none has.
     Optional<String> ofPrices() {
         LongSummaryStatistics priceAgeNanos = history.priceAgeNanos();
         return priceAgeNanos.getCount() == 0 ? Optional.empty() : Optional.of(range(priceAgeNanos));

@@ -25,30 +25,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The main figure of the arbitrage lab: the currencies on a circle, their quoted pairs, and one cycle as arrows. */
+/// The main figure of the arbitrage lab: the currencies on a circle, their quoted pairs, and one cycle as arrows.
 final class MarketFigure {
 
     private static final int SHOWN_MAX = 12;
     private static final double RADIUS_MIN = 170;
 
-    /** The radius that each currency needs. */
+    /// The radius that each currency needs.
     private static final double ROOM = 19;
 
-    /** The radius that each arrow needs for its rate. */
+    /// The radius that each arrow needs for its rate.
     private static final double ROOM_FOR_RATE = 28;
 
-    /** Each pair in both directions. */
+    /// Each pair in both directions.
     private final SetMultimap<Currency, Currency> pairs = HashMultimap.create();
 
     private final int currenciesMax;
     private boolean hasMoreCurrencies;
 
-    /** Prepares a figure that keeps no more currencies than a detector does. */
+    /// Prepares a figure that keeps no more currencies than a detector does.
     MarketFigure(int currenciesMax) {
         this.currenciesMax = currenciesMax;
     }
 
-    /** Notes the pairs for which a message has prices. */
+    /// Notes the pairs for which a message has prices.
     void onReceived(Object message) {
         if (message instanceof Quotes table) {
             table.quotes().forEach(quote -> add(quote.base(), quote.in()));
@@ -78,7 +78,7 @@ final class MarketFigure {
         return diagram(List.of(), List.of(), Stroke.ARROW, "No profitable cycle was found.");
     }
 
-    /** The figure of a profitable cycle, with its gain as the answer writes it. */
+    /// The figure of a profitable cycle, with its gain as the answer writes it.
     BoxDiagram withCycle(Cycle cycle, String percent) {
         return diagram(cycle, "gain " + percent + " %", Stroke.ARROW, "The arrows show the cycle ");
     }
@@ -108,11 +108,9 @@ final class MarketFigure {
                         + ". The boxes show what becomes of " + start + " " + route.getFirst() + ".");
     }
 
-    /**
-     * Draws the currencies and the steps of a cycle.
-     *
-     * @param texts the lines in the box at which each step begins
-     */
+    /// Draws the currencies and the steps of a cycle.
+    ///
+    /// @param texts the lines in the box at which each step begins
     private BoxDiagram diagram(List<Step> steps, List<ImmutableList<String>> texts, Stroke stroke, String caption) {
         List<Currency> route = steps.stream().map(Step::from).toList();
         List<List<Currency>> arcs = arcs(route);
@@ -142,9 +140,7 @@ final class MarketFigure {
                 links);
     }
 
-    /**
-     * Divides the circle into equal arcs, clockwise. Each currency of the cycle begins one, and the others fill them.
-     */
+    /// Divides the circle into equal arcs, clockwise. Each currency of the cycle begins one, and the others fill them.
     private List<List<Currency>> arcs(List<Currency> route) {
         List<Currency> shown = ImmutableList.copyOf(Iterables.concat(route, othersThan(route)));
         List<List<Currency>> arcs = new ArrayList<>();
@@ -157,7 +153,7 @@ final class MarketFigure {
         return arcs;
     }
 
-    /** The currencies that fit beside a cycle. Currencies with more pairs come first. */
+    /// The currencies that fit beside a cycle. Currencies with more pairs come first.
     private List<Currency> othersThan(List<Currency> route) {
         return pairs.keySet().stream()
                 .filter(currency -> !route.contains(currency))

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The Bitcoin networks. Source: the chain parameters of Bitcoin Core. */
+/// The Bitcoin networks. Source: the chain parameters of Bitcoin Core.
 @SuppressWarnings("ImmutableEnumChecker") // its fields are records of immutable values
 public enum BitcoinNetwork {
     MAIN(
@@ -30,7 +30,7 @@ public enum BitcoinNetwork {
             1_296_688_602,
             414_098_458),
 
-    /** The fourth test network (BIP 94). */
+    /// The fourth test network (BIP 94).
     TEST4(
             0x1c163f28,
             48333,
@@ -42,7 +42,7 @@ public enum BitcoinNetwork {
             1_714_777_860,
             393_743_547),
 
-    /** The public test network whose blocks are signed (BIP 325). */
+    /// The public test network whose blocks are signed (BIP 325).
     SIGNET(
             0x0a03cf40,
             38333,
@@ -53,7 +53,7 @@ public enum BitcoinNetwork {
             1_598_918_400,
             52_613_770),
 
-    /** Private chains for tests: a block takes two hashes on average. */
+    /// Private chains for tests: a block takes two hashes on average.
     REGTEST(
             0xfabfb5da,
             18444,
@@ -64,16 +64,14 @@ public enum BitcoinNetwork {
             1_296_688_602,
             2);
 
-    /**
-     * The prefixes that distinguish the addresses of networks.
-     *
-     * @param keyHash the first byte of addresses that are key hashes
-     * @param scriptHash the first byte of addresses that are script hashes
-     * @param segwit the human-readable part of witness addresses
-     */
+    /// The prefixes that distinguish the addresses of networks.
+    ///
+    /// @param keyHash the first byte of addresses that are key hashes
+    /// @param scriptHash the first byte of addresses that are script hashes
+    /// @param segwit the human-readable part of witness addresses
     public record AddressPrefixes(int keyHash, int scriptHash, String segwit) {}
 
-    /** The coinbase transactions of the genesis blocks. */
+    /// The coinbase transactions of the genesis blocks.
     private static final class Origin {
 
         private static final int MARK_LENGTH = 4;
@@ -139,7 +137,7 @@ public enum BitcoinNetwork {
         return Arrays.stream(values()).filter(network -> network.magic == magic).findFirst();
     }
 
-    /** The first four bytes of each message, in big-endian order. */
+    /// The first four bytes of each message, in big-endian order.
     public int magic() {
         return magic;
     }
@@ -152,37 +150,35 @@ public enum BitcoinNetwork {
         return addresses;
     }
 
-    /** The easiest target that a block may have. */
+    /// The easiest target that a block may have.
     public Target easiest() {
         return easiest;
     }
 
-    /** Whether all blocks have a target that any computer can meet. */
+    /// Whether all blocks have a target that any computer can meet.
     public boolean hasTrivialWork() {
         return this == REGTEST;
     }
 
-    /** Heights at which consensus rules became active. */
+    /// Heights at which consensus rules became active.
     public RuleHeights rules() {
         return rules;
     }
 
-    /** The first block. */
+    /// The first block.
     public Block genesis() {
         return genesis;
     }
 
-    /**
-     * The number of new satoshi that a block may create.
-     *
-     * @param height not negative
-     */
+    /// The number of new satoshi that a block may create.
+    ///
+    /// @param height not negative
     public long subsidy(int height) {
         int halvings = height / (hasTrivialWork() ? 150 : 210_000);
         return halvings < Long.SIZE ? (50 * Amount.COIN) >> halvings : 0;
     }
 
-    /** The name on the command line. */
+    /// The name on the command line.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -2,16 +2,14 @@ package dsim.algorithms.bitcoin.chain;
 
 import dsim.codec.MalformedMessageException;
 
-/**
- * The header of a block. Its 80 bytes are hashed for the proof of work.
- *
- * @param version version of the rules, or signalling bits
- * @param previous the hash of the previous block
- * @param merkleRoot of the transaction ids
- * @param time seconds since 1970, 32 bits
- * @param target upper limit for the hash
- * @param nonce the number that miners vary, 32 bits
- */
+/// The header of a block. Its 80 bytes are hashed for the proof of work.
+///
+/// @param version version of the rules, or signalling bits
+/// @param previous the hash of the previous block
+/// @param merkleRoot of the transaction ids
+/// @param time seconds since 1970, 32 bits
+/// @param target upper limit for the hash
+/// @param nonce the number that miners vary, 32 bits
 public record BlockHeader(int version, Hash256 previous, Hash256 merkleRoot, long time, Target target, long nonce) {
 
     public static final int SIZE = 80;
@@ -41,12 +39,12 @@ public record BlockHeader(int version, Hash256 previous, Hash256 merkleRoot, lon
         return out.toByteArray();
     }
 
-    /** The hash, which identifies the block. */
+    /// The hash, which identifies the block.
     public Hash256 hash() {
         return Hash256.ofContent(toByteArray());
     }
 
-    /** Whether the hash meets the target in the header. */
+    /// Whether the hash meets the target in the header.
     public boolean hasProofOfWork() {
         return target.isMetBy(hash());
     }

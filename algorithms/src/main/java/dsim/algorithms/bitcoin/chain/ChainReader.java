@@ -6,13 +6,11 @@ import dsim.codec.MalformedMessageException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/**
- * Reads the Bitcoin encoding: little-endian numbers, and counts as CompactSize. Allocates memory in proportion to the
- * bytes that are present, whatever a count claims. Not thread-safe.
- */
+/// Reads the Bitcoin encoding: little-endian numbers, and counts as CompactSize. Allocates memory in proportion to the
+/// bytes that are present, whatever a count claims. Not thread-safe.
 public final class ChainReader {
 
-    /** Reads an element of a list. */
+    /// Reads an element of a list.
     public interface Element<T> {
         T read(ChainReader in) throws MalformedMessageException;
     }
@@ -20,13 +18,13 @@ public final class ChainReader {
     private final byte[] bytes;
     private final ByteBuffer in;
 
-    /** Reads from an array, which must not change. */
+    /// Reads from an array, which must not change.
     public ChainReader(byte... bytes) {
         this.bytes = bytes;
         this.in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** The number of bytes read. */
+    /// The number of bytes read.
     public int position() {
         return in.position();
     }
@@ -35,7 +33,7 @@ public final class ChainReader {
         return in.remaining();
     }
 
-    /** The next byte, from 0 to 255. */
+    /// The next byte, from 0 to 255.
     public int takeByte() throws MalformedMessageException {
         return Byte.toUnsignedInt(need(1).get());
     }
@@ -62,17 +60,15 @@ public final class ChainReader {
         return ByteString.of(bytes, from, count);
     }
 
-    /** A CompactSize and as many bytes. */
+    /// A CompactSize and as many bytes.
     public ByteString takeCountedBytes() throws MalformedMessageException {
         return takeBytes(takeCount(1));
     }
 
-    /**
-     * The next CompactSize, as the number of elements that follow.
-     *
-     * @param least the minimal size of an element, at least 1
-     * @throws MalformedMessageException if the encoding is not the shortest, or there are too few bytes left
-     */
+    /// The next CompactSize, as the number of elements that follow.
+    ///
+    /// @param least the minimal size of an element, at least 1
+    /// @throws MalformedMessageException if the encoding is not the shortest, or there are too few bytes left
     public int takeCount(int least) throws MalformedMessageException {
         int from = position();
         long count = takeCompactSize();
@@ -83,7 +79,7 @@ public final class ChainReader {
         return (int) count;
     }
 
-    /** The next CompactSize: 64 bits, unsigned. */
+    /// The next CompactSize: 64 bits, unsigned.
     public long takeCompactSize() throws MalformedMessageException {
         int from = position();
         int first = takeByte();
@@ -108,11 +104,9 @@ public final class ChainReader {
         return value;
     }
 
-    /**
-     * A list with its size.
-     *
-     * @param least the minimal size of an element, at least 1
-     */
+    /// A list with its size.
+    ///
+    /// @param least the minimal size of an element, at least 1
     public <T> ImmutableList<T> takeList(int least, Element<T> element) throws MalformedMessageException {
         int count = takeCount(least);
         ImmutableList.Builder<T> list = ImmutableList.builderWithExpectedSize(count);
@@ -122,7 +116,7 @@ public final class ChainReader {
         return list.build();
     }
 
-    /** The last element. No bytes may follow it. */
+    /// The last element. No bytes may follow it.
     public <T> T takeLast(Element<T> element) throws MalformedMessageException {
         T last = element.read(this);
         end();

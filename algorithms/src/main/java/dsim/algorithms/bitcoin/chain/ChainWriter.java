@@ -5,18 +5,18 @@ import dsim.codec.ByteSink;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Writes the Bitcoin encoding: little-endian numbers, and counts as CompactSize. Not thread-safe. */
+/// Writes the Bitcoin encoding: little-endian numbers, and counts as CompactSize. Not thread-safe.
 public final class ChainWriter {
 
     private final ByteSink out = new ByteSink();
 
-    /** Writes the lowest 8 bits. */
+    /// Writes the lowest 8 bits.
     public ChainWriter putByte(int value) {
         out.putByte(value);
         return this;
     }
 
-    /** Writes the lowest 32 bits. */
+    /// Writes the lowest 32 bits.
     public ChainWriter putInt(long value) {
         out.putInt(Integer.reverseBytes((int) value));
         return this;
@@ -40,7 +40,7 @@ public final class ChainWriter {
         return putCompactSize(bytes.size()).putBytes(bytes);
     }
 
-    /** Writes a count, which must not be negative. */
+    /// Writes a count, which must not be negative.
     public ChainWriter putCompactSize(long value) {
         if (value < 0xfd) {
             return putByte((int) value);
@@ -54,7 +54,7 @@ public final class ChainWriter {
         return putByte(0xff).putLong(value);
     }
 
-    /** Writes the size of a list, then its elements. */
+    /// Writes the size of a list, then its elements.
     public <T> ChainWriter putList(List<T> list, BiConsumer<T, ChainWriter> write) {
         putCompactSize(list.size());
         list.forEach(each -> write.accept(each, this));

@@ -5,7 +5,7 @@ import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** SHA-256 applied twice. Reuses its memory. Not thread-safe. */
+/// SHA-256 applied twice. Reuses its memory. Not thread-safe.
 public final class DoubleSha256 {
 
     private final MessageDigest sha256 = newSha256();
@@ -16,7 +16,7 @@ public final class DoubleSha256 {
         return new Hash256(ByteString.of(hash));
     }
 
-    /** The hash of two concatenated hashes: a node of a merkle tree. */
+    /// The hash of two concatenated hashes: a node of a merkle tree.
     Hash256 of(Hash256 left, Hash256 right) {
         byte[] both = new byte[2 * Hash256.SIZE];
         left.bytes().copyTo(both, 0);
@@ -24,7 +24,7 @@ public final class DoubleSha256 {
         return of(both);
     }
 
-    /** Writes the hash of an array to the first 32 bytes of another. */
+    /// Writes the hash of an array to the first 32 bytes of another.
     public void into(byte[] target, byte[] content) {
         try {
             sha256.update(content, 0, content.length);

@@ -2,15 +2,13 @@ package dsim.algorithms.bitcoin.chain;
 
 import com.google.common.collect.ImmutableList;
 
-/**
- * A merkle tree, whose root in the header covers all transactions. Each level contains the hashes of pairs of the level
- * below. A last hash without a partner is paired with itself.
- *
- * @param levels from the leaves to the root
- */
+/// A merkle tree, whose root in the header covers all transactions. Each level contains the hashes of pairs of the
+/// level below. A last hash without a partner is paired with itself.
+///
+/// @param levels from the leaves to the root
 public record MerkleTree(ImmutableList<ImmutableList<Hash256>> levels) {
 
-    /** The tree of some leaves. Without leaves, the root is zero. */
+    /// The tree of some leaves. Without leaves, the root is zero.
     public static MerkleTree of(ImmutableList<Hash256> leaves) {
         ImmutableList.Builder<ImmutableList<Hash256>> levels = ImmutableList.builder();
         ImmutableList<Hash256> level = leaves.isEmpty() ? ImmutableList.of(Hash256.ZERO) : leaves;
@@ -35,7 +33,7 @@ public record MerkleTree(ImmutableList<ImmutableList<Hash256>> levels) {
         return levels.getLast().getFirst();
     }
 
-    /** Whether a pair consists of equal hashes: then a shorter list of leaves has the same root (CVE-2012-2459). */
+    /// Whether a pair consists of equal hashes: then a shorter list of leaves has the same root (CVE-2012-2459).
     public boolean isAmbiguous() {
         for (ImmutableList<Hash256> level : levels) {
             for (int i = 1; i < level.size(); i += 2) {
@@ -47,21 +45,17 @@ public record MerkleTree(ImmutableList<ImmutableList<Hash256>> levels) {
         return false;
     }
 
-    /**
-     * A step on the path from a leaf to the root.
-     *
-     * @param level from 0, the leaves
-     * @param index within the level
-     * @param hash on the path
-     * @param sibling its partner; the hash itself if it is the last one without a partner
-     */
+    /// A step on the path from a leaf to the root.
+    ///
+    /// @param level from 0, the leaves
+    /// @param index within the level
+    /// @param hash on the path
+    /// @param sibling its partner; the hash itself if it is the last one without a partner
     public record Step(int level, int index, Hash256 hash, Hash256 sibling) {}
 
-    /**
-     * The path from a leaf to the root, without the root. These hashes change with the leaf.
-     *
-     * @throws IndexOutOfBoundsException if there is no such leaf
-     */
+    /// The path from a leaf to the root, without the root. These hashes change with the leaf.
+    ///
+    /// @throws IndexOutOfBoundsException if there is no such leaf
     public ImmutableList<Step> path(int leaf) {
         ImmutableList.Builder<Step> path = ImmutableList.builder();
         int index = leaf;

@@ -3,12 +3,10 @@ package dsim.algorithms.bitcoin.chain;
 import java.math.BigInteger;
 import java.util.HexFormat;
 
-/**
- * The upper limit for the hash of a block, in the compact form of the header: the lowest three bytes times 256 to the
- * power of the highest byte minus three.
- *
- * @param bits the 32 bits in the header
- */
+/// The upper limit for the hash of a block, in the compact form of the header: the lowest three bytes times 256 to the
+/// power of the highest byte minus three.
+///
+/// @param bits the 32 bits in the header
 public record Target(int bits) {
 
     private static final int MANTISSA = 0x7f_ffff;
@@ -16,10 +14,10 @@ public record Target(int bits) {
     private static final int HASH_BITS = Hash256.SIZE * Byte.SIZE;
     private static final BigInteger ALL_HASHES = BigInteger.ONE.shiftLeft(HASH_BITS);
 
-    /** The target of difficulty 1, the easiest of the main network. */
+    /// The target of difficulty 1, the easiest of the main network.
     public static final Target DIFFICULTY_1 = new Target(0x1d00ffff);
 
-    /** The compact form of a number, which keeps the highest bits only. */
+    /// The compact form of a number, which keeps the highest bits only.
     public static Target of(BigInteger number) {
         int size = (number.bitLength() + 7) / Byte.SIZE;
         int mantissa = number.shiftRight(Byte.SIZE * (size - 3)).intValue();
@@ -30,7 +28,7 @@ public record Target(int bits) {
         return new Target(size << 24 | mantissa);
     }
 
-    /** The number. Invalid bits give zero, a negative number or one above all hashes. */
+    /// The number. Invalid bits give zero, a negative number or one above all hashes.
     public BigInteger toNumber() {
         int mantissa = bits & MANTISSA;
         int shift = Byte.SIZE * ((bits >>> 24) - 3);
@@ -39,31 +37,30 @@ public record Target(int bits) {
         return (bits & SIGN) == 0 ? magnitude : magnitude.negate();
     }
 
-    /** Whether the number is positive and not above all hashes. */
+    /// Whether the number is positive and not above all hashes.
     public boolean isValid() {
         BigInteger number = toNumber();
         return number.signum() > 0 && number.bitLength() <= HASH_BITS;
     }
 
-    /** Whether a hash is at most the target. */
+    /// Whether a hash is at most the target.
     public boolean isMetBy(Hash256 hash) {
         return isValid() && hash.toNumber().compareTo(toNumber()) <= 0;
     }
 
-    /**
-     * The expected number of hashes to meet the target, which is the work that a block adds to its chain; 0 if invalid.
-     */
+    /// The expected number of hashes to meet the target, which is the work that a block adds to its chain; 0 if
+    /// invalid.
     public BigInteger work() {
         return isValid() ? ALL_HASHES.divide(toNumber().add(BigInteger.ONE)) : BigInteger.ZERO;
     }
 
-    /** The number as 64 hexadecimal digits, like a hash. */
+    /// The number as 64 hexadecimal digits, like a hash.
     public String digits() {
         String digits = toNumber().toString(16);
         return "0".repeat(Math.max(0, 2 * Hash256.SIZE - digits.length())) + digits;
     }
 
-    /** The compact form as 8 hexadecimal digits. */
+    /// The compact form as 8 hexadecimal digits.
     @Override
     public String toString() {
         return HexFormat.of().toHexDigits(bits);

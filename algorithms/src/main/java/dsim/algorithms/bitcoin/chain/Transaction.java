@@ -3,16 +3,14 @@ package dsim.algorithms.bitcoin.chain;
 import com.google.common.collect.ImmutableList;
 import dsim.codec.MalformedMessageException;
 
-/**
- * A transaction: spends outputs of earlier transactions and creates new ones. The first one of a block, the coinbase,
- * creates new coins.
- *
- * @param version 1 or 2; received transactions may have any
- * @param lockTime 32 bits: the first height that may contain the transaction, or from 500,000,000 on a time
- */
+/// A transaction: spends outputs of earlier transactions and creates new ones. The first one of a block, the coinbase,
+/// creates new coins.
+///
+/// @param version 1 or 2; received transactions may have any
+/// @param lockTime 32 bits: the first height that may contain the transaction, or from 500,000,000 on a time
 public record Transaction(int version, ImmutableList<TxIn> inputs, ImmutableList<TxOut> outputs, long lockTime) {
 
-    /** Minimal size in bytes. */
+    /// Minimal size in bytes.
     public static final int SIZE_MIN = 2 * Integer.BYTES + 2;
 
     private static final int WITNESS_FLAG = 1;
@@ -45,7 +43,7 @@ public record Transaction(int version, ImmutableList<TxIn> inputs, ImmutableList
         return new Transaction(version, inputs, outputs, in.takeUnsignedInt());
     }
 
-    /** Writes the transaction, with its witness if it has one. */
+    /// Writes the transaction, with its witness if it has one.
     public void write(ChainWriter out) {
         boolean hasWitness = hasWitness();
         out.putInt(version);
@@ -65,17 +63,17 @@ public record Transaction(int version, ImmutableList<TxIn> inputs, ImmutableList
         return out.toByteArray();
     }
 
-    /** The transaction id: the hash without the witness. */
+    /// The transaction id: the hash without the witness.
     public Hash256 txid() {
         return withoutWitness().wtxid();
     }
 
-    /** The hash with the witness. */
+    /// The hash with the witness.
     public Hash256 wtxid() {
         return Hash256.ofContent(encoded());
     }
 
-    /** Size in bytes, with the witness. */
+    /// Size in bytes, with the witness.
     public int size() {
         return encoded().length;
     }
@@ -98,12 +96,12 @@ public record Transaction(int version, ImmutableList<TxIn> inputs, ImmutableList
         return false;
     }
 
-    /** Whether it creates new coins: its only input spends no output. */
+    /// Whether it creates new coins: its only input spends no output.
     public boolean isCoinbase() {
         return inputs.size() == 1 && inputs.getFirst().spends().equals(OutPoint.NONE);
     }
 
-    /** The transaction without its witness; the id stays the same. */
+    /// The transaction without its witness; the id stays the same.
     public Transaction withoutWitness() {
         return hasWitness()
                 ? withInputs(inputs.stream()

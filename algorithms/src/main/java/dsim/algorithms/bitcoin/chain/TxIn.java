@@ -4,17 +4,15 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.ByteString;
 import dsim.codec.MalformedMessageException;
 
-/**
- * An input of a transaction.
- *
- * @param spends the spent output; {@link OutPoint#NONE} in a coinbase
- * @param script satisfies the script of that output; any bytes in a coinbase
- * @param sequence 32 bits: enables lock times
- * @param witness further data for the script, which the transaction id does not cover
- */
+/// An input of a transaction.
+///
+/// @param spends the spent output; [OutPoint#NONE] in a coinbase
+/// @param script satisfies the script of that output; any bytes in a coinbase
+/// @param sequence 32 bits: enables lock times
+/// @param witness further data for the script, which the transaction id does not cover
 public record TxIn(OutPoint spends, Script script, long sequence, ImmutableList<ByteString> witness) {
 
-    /** The sequence that disables lock times. */
+    /// The sequence that disables lock times.
     public static final long FINAL = 0xffff_ffffL;
 
     static final int SIZE_MIN = OutPoint.SIZE + 1 + Integer.BYTES;
@@ -23,7 +21,7 @@ public record TxIn(OutPoint spends, Script script, long sequence, ImmutableList<
         return new TxIn(OutPoint.read(in), new Script(in.takeCountedBytes()), in.takeUnsignedInt(), ImmutableList.of());
     }
 
-    /** Writes the input without its witness. */
+    /// Writes the input without its witness.
     void write(ChainWriter out) {
         spends.write(out);
         out.putCountedBytes(script.bytes()).putInt(sequence);

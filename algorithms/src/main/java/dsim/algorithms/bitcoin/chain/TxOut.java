@@ -2,12 +2,10 @@ package dsim.algorithms.bitcoin.chain;
 
 import dsim.codec.MalformedMessageException;
 
-/**
- * An output of a transaction.
- *
- * @param value in satoshi; received outputs may have any 64 bits, see {@link Amount#isInRange}
- * @param script the condition for spending it
- */
+/// An output of a transaction.
+///
+/// @param value in satoshi; received outputs may have any 64 bits, see [Amount#isInRange]
+/// @param script the condition for spending it
 public record TxOut(long value, Script script) {
 
     static final int SIZE_MIN = Long.BYTES + 1;

@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** An ECDSA signature on the curve secp256k1. */
+/// An ECDSA signature on the curve secp256k1.
 public record EcdsaSignature(BigInteger r, BigInteger s) {
 
     private static final int SEQUENCE = 0x30;
@@ -13,16 +13,14 @@ public record EcdsaSignature(BigInteger r, BigInteger s) {
     private static final int STRICT_SIZE_MIN = 9;
     private static final int STRICT_SIZE_MAX = 73;
 
-    /** A signature that is never valid. */
+    /// A signature that is never valid.
     private static final EcdsaSignature INVALID = new EcdsaSignature(BigInteger.ZERO, BigInteger.ZERO);
 
-    /**
-     * Parses a signature as the first nodes did: tolerates unusual length encodings and trailing bytes. Source:
-     * {@code ecdsa_signature_parse_der_lax} of libsecp256k1, which accepts all signatures in old blocks.
-     *
-     * @param der without the type byte at its end
-     * @return empty if it does not contain two numbers
-     */
+    /// Parses a signature as the first nodes did: tolerates unusual length encodings and trailing bytes. Source:
+    /// `ecdsa_signature_parse_der_lax` of libsecp256k1, which accepts all signatures in old blocks.
+    ///
+    /// @param der without the type byte at its end
+    /// @return empty if it does not contain two numbers
     public static Optional<EcdsaSignature> parse(ByteString der) {
         return new Lax(der.toByteArray()).parse();
     }
@@ -91,11 +89,9 @@ public record EcdsaSignature(BigInteger r, BigInteger s) {
         }
     }
 
-    /**
-     * Whether a signature is strict DER, as required since BIP 66.
-     *
-     * @param der with the type byte at its end
-     */
+    /// Whether a signature is strict DER, as required since BIP 66.
+    ///
+    /// @param der with the type byte at its end
     public static boolean isStrict(ByteString der) {
         byte[] in = der.toByteArray();
         if (in.length < STRICT_SIZE_MIN || in.length > STRICT_SIZE_MAX || in[0] != SEQUENCE || in[1] != in.length - 3) {

@@ -30,10 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/**
- * The blocks that each node accepted, with their senders. Blocks are identified by the hash of all their bytes, as a
- * tampered block can have the header hash of the original; nodes are identified by host.
- */
+/// The blocks that each node accepted, with their senders. Blocks are identified by the hash of all their bytes, as a
+/// tampered block can have the header hash of the original; nodes are identified by host.
 public final class BlockSpread implements MessageSink {
 
     private final Set<Hash256> tampered = new LinkedHashSet<>();
@@ -45,10 +43,8 @@ public final class BlockSpread implements MessageSink {
     private final Set<String> nowTampered = new LinkedHashSet<>();
     private final Multiset<Hash256> tipCounts = LinkedHashMultiset.create();
 
-    /**
-     * The hashes of the blocks that have arrived without a proof of work, and the first node that has not rejected such
-     * a tampered block.
-     */
+    /// The hashes of the blocks that have arrived without a proof of work, and the first node that has not rejected
+    /// such a tampered block.
     private final Set<Hash256> withoutWork = new HashSet<>();
 
     private Optional<String> carelessNode = Optional.empty();
@@ -57,13 +53,11 @@ public final class BlockSpread implements MessageSink {
     private long tamperedArrivals;
     private final Map<Address, Supplier<Hash256>> firstTips = new HashMap<>();
 
-    /** Follows only the nodes that accept blocks. */
+    /// Follows only the nodes that accept blocks.
     public BlockSpread() {}
 
-    /**
-     * Follows all running nodes that are configured to be linked to another full node. A node without links, such as
-     * the source of a client's block, counts only once it accepts a block.
-     */
+    /// Follows all running nodes that are configured to be linked to another full node. A node without links, such as
+    /// the source of a client's block, counts only once it accepts a block.
     public BlockSpread(List<NodeGroup<PeerConfig>> groups) {
         ImmutableSet<String> called = groups.stream()
                 .flatMap(group -> group.config().calls().orElse(ImmutableList.of()).stream())
@@ -169,54 +163,52 @@ public final class BlockSpread implements MessageSink {
         }
     }
 
-    /** How often a node has accepted, stored, ignored or rejected a tampered block. */
+    /// How often a node has accepted, stored, ignored or rejected a tampered block.
     public long tamperedArrivals() {
         return tamperedArrivals;
     }
 
-    /** The number of running nodes. */
+    /// The number of running nodes.
     public int nodes() {
         return tips.size();
     }
 
-    /** Whether a running node has accepted a block. */
+    /// Whether a running node has accepted a block.
     public boolean hasAccepted() {
         return !added.isEmpty();
     }
 
-    /** How often a node accepted a block as new tip from another node. */
+    /// How often a node accepted a block as new tip from another node.
     public long relayed() {
         return relayed;
     }
 
-    /** Length of the longest path of a block, from the first node that accepted it. */
+    /// Length of the longest path of a block, from the first node that accepted it.
     public int hopsMax() {
         return hopsMax;
     }
 
-    /** Nodes that have ever had a tampered block as tip. */
+    /// Nodes that have ever had a tampered block as tip.
     public Set<String> everTampered() {
         return everTampered;
     }
 
-    /** Nodes whose best chain contains a tampered block now. */
+    /// Nodes whose best chain contains a tampered block now.
     public Set<String> tampered() {
         return nowTampered;
     }
 
-    /** The number of distinct tips among the running nodes. */
+    /// The number of distinct tips among the running nodes.
     public int tipCount() {
         return tipCounts.elementSet().size();
     }
 
-    /**
-     * Whether no best chain contains a tampered block, and each tampered block without a proof of work was rejected.
-     */
+    /// Whether no best chain contains a tampered block, and each tampered block without a proof of work was rejected.
     public boolean isTamperingRefused() {
         return nowTampered.isEmpty() && carelessNode.isEmpty();
     }
 
-    /** Describes {@link #tampered}. */
+    /// Describes [#tampered].
     public String tamperedText() {
         List<String> nodes =
                 added.keySet().stream().filter(nowTampered::contains).toList();
@@ -232,7 +224,7 @@ public final class BlockSpread implements MessageSink {
         };
     }
 
-    /** Describes {@link #tipCount}. */
+    /// Describes [#tipCount].
     public String tipText() {
         if (!hasAccepted()) {
             return "no node has accepted a block";

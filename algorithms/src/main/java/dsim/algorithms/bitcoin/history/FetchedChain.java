@@ -12,13 +12,11 @@ import dsim.algorithms.bitcoin.validation.Coins;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Prepares the validation of a block that a client has fetched. */
+/// Prepares the validation of a block that a client has fetched.
 public final class FetchedChain {
-    /**
-     * Outputs that were found in earlier blocks.
-     *
-     * @param searched outputs that were searched in all earlier blocks
-     */
+    /// Outputs that were found in earlier blocks.
+    ///
+    /// @param searched outputs that were searched in all earlier blocks
     private record FoundCoins(ImmutableMap<OutPoint, Coin> coins, ImmutableSet<OutPoint> searched) implements Coins {
 
         @Override
@@ -34,7 +32,7 @@ public final class FetchedChain {
 
     private FetchedChain() {}
 
-    /** Collects everything that a client has learnt about the chain before its block. */
+    /// Collects everything that a client has learnt about the chain before its block.
     public static ChainContext context(BitcoinNetwork network, Fetched block) {
         ImmutableSet<OutPoint> searched = block.isComplete()
                 ? block.block().transactions().stream()

@@ -22,17 +22,15 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The blocks that clients fetch: whether every started client has fetched its block, how long it took, and which peers
- * failed.
- */
+/// The blocks that clients fetch: whether every started client has fetched its block, how long it took, and which peers
+/// failed.
 public final class Fetches implements Condition, StateSink {
     private final Map<Address, Long> startedAt = new LinkedHashMap<>();
     private final Set<Address> served = new HashSet<>();
     private final SortedMap<Failure, Long> failures = new TreeMap<>();
     private long longestNanos;
 
-    /** What has last happened to each client, the latest news last. */
+    /// What has last happened to each client, the latest news last.
     private final Map<Address, String> news = new LinkedHashMap<>();
 
     @Override
@@ -77,7 +75,7 @@ public final class Fetches implements Condition, StateSink {
         return relevant.values().stream().reduce("no client has started", (_, later) -> later);
     }
 
-    /** The longest time from a client's start until it first has its block, in seconds. */
+    /// The longest time from a client's start until it first has its block, in seconds.
     public Measurement duration() {
         return served.isEmpty()
                 ? Measurement.NONE
@@ -85,7 +83,7 @@ public final class Fetches implements Condition, StateSink {
                         .without(Sets.difference(startedAt.keySet(), served));
     }
 
-    /** Says how long the clients have needed, and how many attempts have failed. */
+    /// Says how long the clients have needed, and how many attempts have failed.
     public String inWords() {
         return successesInWords() + failuresInWords() + ".";
     }
@@ -109,7 +107,7 @@ public final class Fetches implements Condition, StateSink {
                 + String.join(", ", failures().parts().keySet()) + ")";
     }
 
-    /** The number of peers that did not deliver the block, by reason. */
+    /// The number of peers that did not deliver the block, by reason.
     public Measurement failures() {
         Map<String, Long> byReason = new LinkedHashMap<>();
         failures.forEach((failure, count) -> byReason.put(failure.word(), count));

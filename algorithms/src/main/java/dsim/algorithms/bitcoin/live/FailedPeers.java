@@ -16,17 +16,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Describes the peers that did not deliver the block: a few peers one by one, and many peers by cause. JSON always
- * lists each peer.
- */
+/// Describes the peers that did not deliver the block: a few peers one by one, and many peers by cause. JSON always
+/// lists each peer.
 record FailedPeers(List<PeerFailed> all) {
 
     static final int LISTED_MAX = 8;
 
     private record Cause(Failure failure, String sentence) {}
 
-    /** The most frequent cause comes first. */
+    /// The most frequent cause comes first.
     private Multiset<Cause> causes() {
         Multiset<Cause> counts = all.stream()
                 .map(failed -> new Cause(failed.failure(), failed.sentence()))

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** The links between the blocks of a file, which may be in any order, as in the files of nodes. */
+/// The links between the blocks of a file, which may be in any order, as in the files of nodes.
 final class FileChain {
 
     private static final int UNKNOWN = -1;
@@ -49,13 +49,11 @@ final class FileChain {
         computeHeights();
     }
 
-    /**
-     * The chain in a file.
-     *
-     * @param asked the network that the user expects
-     * @throws MalformedMessageException if a block is malformed
-     * @throws IllegalArgumentException if the file belongs to another network
-     */
+    /// The chain in a file.
+    ///
+    /// @param asked the network that the user expects
+    /// @throws MalformedMessageException if a block is malformed
+    /// @throws IllegalArgumentException if the file belongs to another network
     static FileChain of(BlockFile file, Optional<BitcoinNetwork> asked) throws MalformedMessageException {
         Optional<BitcoinNetwork> marked = file.network();
         if (asked.isPresent() && marked.isPresent() && asked.get() != marked.get()) {
@@ -64,13 +62,13 @@ final class FileChain {
         return new FileChain(file, asked.or(() -> marked).orElse(guess(file)));
     }
 
-    /** A single block does not contain its network, but only regtest has such an easy target. */
+    /// A single block does not contain its network, but only regtest has such an easy target.
     private static BitcoinNetwork guess(BlockFile file) throws MalformedMessageException {
         boolean isEasy = file.encoded().size() > 0 && file.header(0).target().equals(BitcoinNetwork.REGTEST.easiest());
         return isEasy ? BitcoinNetwork.REGTEST : BitcoinNetwork.MAIN;
     }
 
-    /** Computes the heights of all blocks that are linked to the genesis block. */
+    /// Computes the heights of all blocks that are linked to the genesis block.
     private void computeHeights() {
         Deque<Integer> open = new ArrayDeque<>();
         Integer genesis = indices.get(network.genesis().hash());
@@ -93,7 +91,7 @@ final class FileChain {
         return headers.size();
     }
 
-    /** The known heights in ascending order. */
+    /// The known heights in ascending order.
     ImmutableSet<Integer> heights() {
         return Arrays.stream(heights)
                 .filter(height -> height != UNKNOWN)
@@ -102,11 +100,9 @@ final class FileChain {
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    /**
-     * The index of the block at a height: known by links to the genesis block, or from its coinbase.
-     *
-     * @throws MalformedMessageException if a block is malformed
-     */
+    /// The index of the block at a height: known by links to the genesis block, or from its coinbase.
+    ///
+    /// @throws MalformedMessageException if a block is malformed
     Optional<Integer> indexOf(int height) throws MalformedMessageException {
         for (int i = 0; i < heights.length; i++) {
             if (heights[i] == height) {
@@ -125,17 +121,15 @@ final class FileChain {
         return file.block(index);
     }
 
-    /** The header of a block that follows another one, if the file contains it. */
+    /// The header of a block that follows another one, if the file contains it.
     Optional<BlockHeader> next(int index) {
         List<Integer> next = followers.getOrDefault(headers.get(index).hash(), List.of());
         return next.isEmpty() ? Optional.empty() : Optional.of(headers.get(next.getFirst()));
     }
 
-    /**
-     * The context of a block, derived from earlier blocks.
-     *
-     * @param height of the block, if it is known otherwise
-     */
+    /// The context of a block, derived from earlier blocks.
+    ///
+    /// @param height of the block, if it is known otherwise
     ChainContext context(int index, OptionalInt height) throws MalformedMessageException {
         Block block = block(index);
         boolean isWhole = heights[index] != UNKNOWN;
@@ -168,7 +162,7 @@ final class FileChain {
                         .collect(ImmutableList.toImmutableList())));
     }
 
-    /** The indices of the blocks before a block, from the first known one on. */
+    /// The indices of the blocks before a block, from the first known one on.
     private List<Integer> earlier(int index) {
         List<Integer> earlier = new ArrayList<>();
         Integer before = indices.get(headers.get(index).previous());

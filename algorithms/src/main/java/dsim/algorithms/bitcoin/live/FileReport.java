@@ -14,20 +14,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Reports on a block from a file. */
+/// Reports on a block from a file.
 public final class FileReport {
 
-    /** The name of the blocks that dsim serves. */
+    /// The name of the blocks that dsim serves.
     private static final String SHIPPED = "shipped";
 
     private FileReport() {}
 
-    /**
-     * Creates the report.
-     *
-     * @param file a block or a node's block file; {@value #SHIPPED} for the blocks that dsim serves
-     * @throws IllegalArgumentException if the file has no such block
-     */
+    /// Creates the report.
+    ///
+    /// @param file a block or a node's block file; {@value #SHIPPED} for the blocks that dsim serves
+    /// @throws IllegalArgumentException if the file has no such block
     public static Document of(BlockOptions options, InputFile file, ProgressListener progress) {
         if (options.submit()) {
             throw new IllegalArgumentException("--submit requires a peer");

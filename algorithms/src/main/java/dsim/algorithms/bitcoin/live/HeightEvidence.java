@@ -9,13 +9,11 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The evidence for the height of a block in the headers of one peer. Links and proof of work alone prove little: the
- * first 32,256 blocks of the main network have the lowest difficulty, at which one computer can mine another chain.
- *
- * <p>A height is proven if the headers link the block to a known block at the same or a later height. It is also proven
- * if the headers contain as much proof of work as the main network had at height 824,000.
- */
+/// The evidence for the height of a block in the headers of one peer. Links and proof of work alone prove little: the
+/// first 32,256 blocks of the main network have the lowest difficulty, at which one computer can mine another chain.
+///
+/// A height is proven if the headers link the block to a known block at the same or a later height. It is also proven
+/// if the headers contain as much proof of work as the main network had at height 824,000.
 final class HeightEvidence {
 
     private final BitcoinNetwork network;
@@ -26,7 +24,7 @@ final class HeightEvidence {
     private Optional<Hash256> wantedHash = Optional.empty();
     private int knownHeight;
 
-    /** Begins at the genesis block, for the block at the wanted height. */
+    /// Begins at the genesis block, for the block at the wanted height.
     HeightEvidence(BitcoinNetwork network, int wanted) {
         this.network = network;
         this.wanted = wanted;
@@ -35,7 +33,7 @@ final class HeightEvidence {
         add(List.of(network.genesis().header()));
     }
 
-    /** Follows the headers that continue the chain, also those above the wanted height. */
+    /// Follows the headers that continue the chain, also those above the wanted height.
     void add(List<BlockHeader> headers) {
         for (BlockHeader header : headers) {
             if (header.previous().equals(tip) && header.hasProofOfWork()) {
@@ -48,7 +46,7 @@ final class HeightEvidence {
         }
     }
 
-    /** The sentence for the report. */
+    /// The sentence for the report.
     String of(Fetched block) {
         String links = block.height() + " headers with proof of work link it to the genesis block";
         boolean isOnChain = wantedHash.equals(Optional.of(block.block().hash()));

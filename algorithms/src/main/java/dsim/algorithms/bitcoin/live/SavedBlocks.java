@@ -13,16 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code --save-blocks}: puts the first blocks of the main network into the user's cache. */
+/// `--save-blocks`: puts the first blocks of the main network into the user's cache.
 final class SavedBlocks {
 
-    /** Bounds what a peer can make this class keep. The blocks that are wanted have 1 MB. */
+    /// Bounds what a peer can make this class keep. The blocks that are wanted have 1 MB.
     private static final int BYTES_MAX = 16 << 20;
 
     private final List<Block> received = new ArrayList<>();
     private long bytes;
 
-    /** Keeps a block from a peer. */
+    /// Keeps a block from a peer.
     void add(Block block) {
         bytes += block.size();
         if (bytes <= BYTES_MAX) {
@@ -30,7 +30,7 @@ final class SavedBlocks {
         }
     }
 
-    /** All first blocks by height; empty if one is missing or damaged. */
+    /// All first blocks by height; empty if one is missing or damaged.
     Optional<ImmutableList<Block>> verified() {
         try {
             return Optional.of(MainBlocks.verified(BlockFile.of(BlockFile.bytes(BitcoinNetwork.MAIN, received))))
@@ -40,13 +40,13 @@ final class SavedBlocks {
         }
     }
 
-    /** Saves verified blocks, and reports it. */
+    /// Saves verified blocks, and reports it.
     static Document save(ImmutableList<Block> chain) {
         return report(
                 chain, " and saved", Facts.fact("file", MainBlocks.save(chain).toString()));
     }
 
-    /** Reports verified blocks of a recording. */
+    /// Reports verified blocks of a recording.
     static Document unsaved(ImmutableList<Block> chain) {
         return report(chain, "", Facts.fact("file", "none: a replay saves no blocks"));
     }

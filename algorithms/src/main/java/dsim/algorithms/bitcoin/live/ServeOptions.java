@@ -6,7 +6,7 @@ import dsim.algorithms.bitcoin.protocol.peer.ServedBlocks;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The options of {@code serve bitcoin} that select the chain. */
+/// The options of `serve bitcoin` that select the chain.
 public record ServeOptions(
         @Param("chain to serve; default: main, or regtest if its blocks are missing")
         Optional<ServedBlocks> network,
@@ -25,7 +25,7 @@ public record ServeOptions(
         }
     }
 
-    /** The scenario of one node. */
+    /// The scenario of one node.
     public String scenario() {
         String chain = "network: " + served() + (replacesMain() ? ", replaces-main: true" : "");
         String height = shortChain.isPresent() ? ", short-chain: " + shortChain.getAsInt() : "";
@@ -38,7 +38,7 @@ public record ServeOptions(
                 : network.orElseGet(() -> replacesMain() ? ServedBlocks.REGTEST : ServedBlocks.MAIN);
     }
 
-    /** A note that tells the user which chain is served, if it is not the main chain that was expected. */
+    /// A note that tells the user which chain is served, if it is not the main chain that was expected.
     public Optional<String> note() {
         if (extend) {
             return Optional.of(

@@ -12,23 +12,19 @@ import dsim.trace.Routine;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Messages between Bitcoin nodes. Messages that are not needed for blocks are {@link Other}. Their text has one line,
- * whatever their size.
- */
+/// Messages between Bitcoin nodes. Messages that are not needed for blocks are [Other]. Their text has one line,
+/// whatever their size.
 public sealed interface BitcoinMessage {
 
-    /**
-     * Starts the handshake.
-     *
-     * @param protocol version of the protocol
-     * @param services offered by the sender, one bit each
-     * @param time clock of the sender, in seconds since 1970
-     * @param nonce random number, by which a node notices that it has connected to itself
-     * @param userAgent name of the program, one character per byte
-     * @param startHeight height of the sender's tip
-     * @param relay whether the sender wants to receive transactions
-     */
+    /// Starts the handshake.
+    ///
+    /// @param protocol version of the protocol
+    /// @param services offered by the sender, one bit each
+    /// @param time clock of the sender, in seconds since 1970
+    /// @param nonce random number, by which a node notices that it has connected to itself
+    /// @param userAgent name of the program, one character per byte
+    /// @param startHeight height of the sender's tip
+    /// @param relay whether the sender wants to receive transactions
     record Version(
             int protocol,
             long services,
@@ -45,10 +41,10 @@ public sealed interface BitcoinMessage {
 
         public static final long SERVES_WITNESSES = 8;
 
-        /** Serves at least the last 288 blocks. */
+        /// Serves at least the last 288 blocks.
         public static final long SERVES_LAST_BLOCKS = 1024;
 
-        /** Whether all bits of a service are set. */
+        /// Whether all bits of a service are set.
         public boolean offers(long service) {
             return (services & service) == service;
         }
@@ -79,7 +75,7 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /** Answers a ping with the same nonce. */
+    /// Answers a ping with the same nonce.
     record Pong(long nonce) implements BitcoinMessage, Routine {
         @Override
         public String toString() {
@@ -87,12 +83,10 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /**
-     * Requests the headers after the first known block of a locator.
-     *
-     * @param locator hashes, the latest first
-     * @param stop the last wanted block, or {@link Hash256#ZERO} for as many headers as possible
-     */
+    /// Requests the headers after the first known block of a locator.
+    ///
+    /// @param locator hashes, the latest first
+    /// @param stop the last wanted block, or [Hash256#ZERO] for as many headers as possible
     record GetHeaders(int protocol, ImmutableList<Hash256> locator, Hash256 stop) implements BitcoinMessage {
         @Override
         public String toString() {
@@ -100,12 +94,12 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /** Consecutive headers. Fewer than {@value #LIMIT} mean that the last one is the tip. */
+    /// Consecutive headers. Fewer than {@value #LIMIT} mean that the last one is the tip.
     record Headers(ImmutableList<BlockHeader> headers) implements BitcoinMessage {
 
         public static final int LIMIT = 2000;
 
-        /** Maximum number of new blocks that a node announces by their headers (BIP 130). */
+        /// Maximum number of new blocks that a node announces by their headers (BIP 130).
         public static final int ANNOUNCED_MAX = 8;
 
         @Override
@@ -117,7 +111,7 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /** Requests the block hashes after the first known block of a locator. Answered by {@link Inv}. */
+    /// Requests the block hashes after the first known block of a locator. Answered by [Inv].
     record GetBlocks(int protocol, ImmutableList<Hash256> locator, Hash256 stop) implements BitcoinMessage {
         @Override
         public String toString() {
@@ -125,10 +119,10 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /** Announces blocks and transactions, or answers {@link GetBlocks}. */
+    /// Announces blocks and transactions, or answers [GetBlocks].
     record Inv(ImmutableList<InventoryItem> items) implements BitcoinMessage {
 
-        /** Maximum number of blocks in an answer to {@link GetBlocks}. */
+        /// Maximum number of blocks in an answer to [GetBlocks].
         public static final int BLOCKS_LIMIT = 500;
 
         @Override
@@ -137,7 +131,7 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /** Requests blocks and transactions. */
+    /// Requests blocks and transactions.
     record GetData(ImmutableList<InventoryItem> items) implements BitcoinMessage {
         @Override
         public String toString() {
@@ -145,7 +139,7 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /** Answers a request for unknown blocks and transactions. */
+    /// Answers a request for unknown blocks and transactions.
     record NotFound(ImmutableList<InventoryItem> items) implements BitcoinMessage {
         @Override
         public String toString() {
@@ -167,15 +161,13 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /**
-     * Rejects a message (BIP 61). Bitcoin Core has not sent it since version 0.20.
-     *
-     * @param command of the rejected message
-     * @param code 0x01 malformed, 0x10 invalid, 0x11 obsolete, 0x12 duplicate, 0x40 nonstandard, 0x42 fee too low, 0x43
-     *     checkpoint
-     * @param reason one character per byte
-     * @param subject the hash of the rejected block or transaction
-     */
+    /// Rejects a message (BIP 61). Bitcoin Core has not sent it since version 0.20.
+    ///
+    /// @param command of the rejected message
+    /// @param code 0x01 malformed, 0x10 invalid, 0x11 obsolete, 0x12 duplicate, 0x40 nonstandard, 0x42 fee too low,
+    ///     0x43 checkpoint
+    /// @param reason one character per byte
+    /// @param subject the hash of the rejected block or transaction
     record Reject(String command, int code, String reason, Optional<Hash256> subject) implements BitcoinMessage {
 
         public String codeName() {
@@ -198,11 +190,9 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /**
-     * Any other message.
-     *
-     * @param command at most 12 ASCII characters, such as {@code sendcmpct}
-     */
+    /// Any other message.
+    ///
+    /// @param command at most 12 ASCII characters, such as `sendcmpct`
     record Other(String command, ByteString payload) implements BitcoinMessage {
         @Override
         public String toString() {
@@ -210,12 +200,10 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /**
-     * Part of a large message has arrived. Not sent by nodes: it shows that a slow transfer makes progress.
-     *
-     * @param received size of the payload so far, in bytes
-     * @param size of the payload, in bytes
-     */
+    /// Part of a large message has arrived. Not sent by nodes: it shows that a slow transfer makes progress.
+    ///
+    /// @param received size of the payload so far, in bytes
+    /// @param size of the payload, in bytes
     record Receiving(String command, int received, int size) implements BitcoinMessage {
         @Override
         public String toString() {
@@ -223,14 +211,12 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    /**
-     * Received bytes that are not a message. Passed on to the actor, so that it can react. When sent, the bytes are
-     * written unchanged.
-     *
-     * @param command of the message, if known; otherwise empty
-     * @param description what is wrong
-     * @param bytes the first of them
-     */
+    /// Received bytes that are not a message. Passed on to the actor, so that it can react. When sent, the bytes are
+    /// written unchanged.
+    ///
+    /// @param command of the message, if known; otherwise empty
+    /// @param description what is wrong
+    /// @param bytes the first of them
     record InvalidFrame(FrameError error, String command, String description, ByteString bytes)
             implements BitcoinMessage, MaybeForeign {
         @Override

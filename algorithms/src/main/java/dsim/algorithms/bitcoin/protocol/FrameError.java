@@ -1,10 +1,10 @@
 package dsim.algorithms.bitcoin.protocol;
 
-/** Why bytes are not a message of a network. */
+/// Why bytes are not a message of a network.
 public enum FrameError {
     OTHER_NETWORK,
 
-    /** The bytes do not start with a magic: another protocol, or an encrypted handshake (BIP 324). */
+    /// The bytes do not start with a magic: another protocol, or an encrypted handshake (BIP 324).
     NO_MAGIC,
 
     OVERSIZE,
@@ -13,6 +13,6 @@ public enum FrameError {
 
     MALFORMED_PAYLOAD,
 
-    /** A list of hashes, headers or addresses is longer than the protocol allows. */
+    /// A list of hashes, headers or addresses is longer than the protocol allows.
     LIST_TOO_LONG
 }

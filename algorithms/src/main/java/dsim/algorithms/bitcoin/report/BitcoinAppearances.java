@@ -20,20 +20,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Shows the height of each full node, and its best block as its colour. A chain with a tampered block stands out. */
+/// Shows the height of each full node, and its best block as its colour. A chain with a tampered block stands out.
 public final class BitcoinAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private static final int SHOWN_DIGITS = 6;
     private static final long BURST_NANOS = 100_000_000;
 
-    /** Among more nodes, a label is a bare number. */
+    /// Among more nodes, a label is a bare number.
     private static final int FEW = 20;
 
     private final Map<Address, NodeGroup<PeerConfig>> groups = new HashMap<>();
     private final Map<Address, Appearance> tips = new HashMap<>();
     private final BlockSpread spread = new BlockSpread();
 
-    /** The contents of the blocks that a node has accepted. */
+    /// The contents of the blocks that a node has accepted.
     private final Set<Hash256> accepted = new HashSet<>();
 
     private long acceptedAtNanos = -BURST_NANOS;
@@ -94,7 +94,7 @@ public final class BitcoinAppearances implements Function<TraceEvent, Map<Addres
         return tip.share(1);
     }
 
-    /** The first node with a block, unless it is catching up; a node that switches; and the last node of a group. */
+    /// The first node with a block, unless it is catching up; a node that switches; and the last node of a group.
     private String news(TraceEvent event, BlockAccepted block, Appearance tip) {
         String node = event.node().host();
         String which = (tip.isWrong() ? "a tampered chain of height " : "block ") + block.height();
@@ -114,9 +114,7 @@ public final class BitcoinAppearances implements Function<TraceEvent, Map<Addres
         return isFirst && !isBurst ? node + " accepts " + which : "";
     }
 
-    /**
-     * Shows what a client has, and whether it forges blocks. Of a full node in another program, it knows the height.
-     */
+    /// Shows what a client has, and whether it forges blocks. Of a full node in another program, it knows the height.
     static ImmutableMap<Address, Appearance> ofClient(TraceEvent event) {
         String node = event.node().host();
         Optional<Appearance> own = Optional.empty();

@@ -27,7 +27,7 @@ import dsim.algorithms.bitcoin.protocol.peer.Reaction;
 import dsim.document.Numbers;
 import java.util.Locale;
 
-/** Describes runs of clients and full nodes in sentences. */
+/// Describes runs of clients and full nodes in sentences.
 public final class BitcoinNarration {
 
     private static final int SHOWN_DIGITS = 16;
@@ -109,7 +109,7 @@ public final class BitcoinNarration {
 
     private BitcoinNarration() {}
 
-    /** A correct client may try another network first, because it cannot know which network a node serves. */
+    /// A correct client may try another network first, because it cannot know which network a node serves.
     private static String conduct(PeerMisbehaved misbehaved) {
         String evidence = printable(misbehaved.evidence());
         return misbehaved.misbehavior() == Misbehavior.WRONG_MAGIC_FIRST
@@ -121,7 +121,7 @@ public final class BitcoinNarration {
         return node + " is connected to " + peer.name() + ": " + printable(userAgent) + ", protocol " + protocol;
     }
 
-    /** Long chains arrive in hundreds of parts. Of the later ones, only round heights and the end are reported. */
+    /// Long chains arrive in hundreds of parts. Of the later ones, only round heights and the end are reported.
     private static boolean isMilestone(int height) {
         if (height <= 20_000) {
             return true;
@@ -130,10 +130,8 @@ public final class BitcoinNarration {
         return height % round == 0 || height % Inv.BLOCKS_LIMIT != 0;
     }
 
-    /**
-     * The reaction of a peer to a submitted block, as a clause: {@code p1 rejects it (0x10 invalid, "high-hash") and
-     * stays connected}.
-     */
+    /// The reaction of a peer to a submitted block, as a clause:
+    /// `p1 rejects it (0x10 invalid, "high-hash") and stays connected`.
     public static String reaction(PeerReacted reacted) {
         String peer = reacted.peer().name();
         String end = reacted.disconnectedAfter()
@@ -176,7 +174,7 @@ public final class BitcoinNarration {
         return "…" + digits.substring(digits.length() - SHOWN_DIGITS);
     }
 
-    /** Replaces characters that are not printable ASCII by question marks. */
+    /// Replaces characters that are not printable ASCII by question marks.
     public static String printable(String text) {
         StringBuilder printable = new StringBuilder();
         text.codePoints().forEach(each -> printable.append(each >= ' ' && each < 0x7f ? (char) each : '?'));

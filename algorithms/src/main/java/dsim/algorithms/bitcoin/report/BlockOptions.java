@@ -19,7 +19,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Options of {@code live bitcoin}: which block, where it comes from, and how to tamper with it. */
+/// Options of `live bitcoin`: which block, where it comes from, and how to tamper with it.
 public record BlockOptions(
         @Param(
                 value = "full nodes to try, in this order (default: public nodes; default port: the network's port)",
@@ -71,11 +71,8 @@ public record BlockOptions(
         @Param(value = "saves the first blocks of main for scenarios and serve", byDefault = "false")
         boolean saveBlocks) {
 
-    /**
-     * Names that resolve to public nodes of the main network. The prefix {@code x9.} asks for nodes with all blocks and
-     * witnesses. There are three, because a seed can be down for days. Source: Bitcoin Core,
-     * {@code kernel/chainparams.cpp}.
-     */
+    /// Names that resolve to public nodes of the main network. The prefix `x9.` asks for nodes with all blocks and
+    /// witnesses. There are three, because a seed can be down for days. Source: Bitcoin Core, `kernel/chainparams.cpp`.
     public static final ImmutableList<String> DNS_SEEDS =
             ImmutableList.of("x9.seed.btc.petertodd.net", "x9.dnsseed.bluematt.me", "x9.seed.mainnet.achownodes.xyz");
 
@@ -100,7 +97,7 @@ public record BlockOptions(
         }
     }
 
-    /** The options that make the same change as a client of a scenario. */
+    /// The options that make the same change as a client of a scenario.
     static BlockOptions of(ClientConfig client) {
         Submission change = client.submission();
         boolean mines = client.network().hasTrivialWork()
@@ -131,16 +128,14 @@ public record BlockOptions(
         return suId.isPresent() ? OptionalInt.of((int) (suId.get() % modulo.orElse(ClientConfig.HEIGHTS))) : height;
     }
 
-    /**
-     * The script that the output pays then.
-     *
-     * @throws IllegalArgumentException if the text is invalid
-     */
+    /// The script that the output pays then.
+    ///
+    /// @throws IllegalArgumentException if the text is invalid
     public Script payee(BitcoinNetwork of) {
         return to.map(text -> Payee.parse(text, of)).orElse(Redirection.UNSPENDABLE);
     }
 
-    /** Why the output that these options select cannot be changed in a block; empty if it can, or is not to be. */
+    /// Why the output that these options select cannot be changed in a block; empty if it can, or is not to be.
     Optional<String> obstacleIn(Block block) {
         if (noTamper) {
             return Optional.empty();
@@ -150,12 +145,10 @@ public record BlockOptions(
                 .map(reason -> "the block cannot be tampered with, because " + reason);
     }
 
-    /**
-     * The scenario of a client that fetches the block. A client that submits keeps strictly to the order of the peers,
-     * so that their speed does not decide which of them gets the tampered block.
-     *
-     * @throws IllegalArgumentException if the height or a node is missing, or the block must not be submitted
-     */
+    /// The scenario of a client that fetches the block. A client that submits keeps strictly to the order of the peers,
+    /// so that their speed does not decide which of them gets the tampered block.
+    ///
+    /// @throws IllegalArgumentException if the height or a node is missing, or the block must not be submitted
     public String scenario() {
         BitcoinNetwork of = network.orElse(BitcoinNetwork.MAIN);
         int wanted =
@@ -208,7 +201,7 @@ public record BlockOptions(
                 !submit);
     }
 
-    /** The arguments that select the same block and output again. */
+    /// The arguments that select the same block and output again.
     ImmutableList<String> selection() {
         ImmutableList.Builder<String> words = ImmutableList.builder();
         network.ifPresent(it -> words.add("--network", it.toString()));
@@ -221,7 +214,7 @@ public record BlockOptions(
         return words.build();
     }
 
-    /** A name or an IP address of either version, with or without a port. */
+    /// A name or an IP address of either version, with or without a port.
     private static Address address(String peer, BitcoinNetwork of) {
         if (InetAddresses.isInetAddress(peer)) {
             return Address.of(peer, of.port());

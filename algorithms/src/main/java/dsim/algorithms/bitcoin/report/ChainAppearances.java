@@ -17,10 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Shows the clients, and the block of the first client between its neighbours, with the link that each tampered version
- * breaks.
- */
+/// Shows the clients, and the block of the first client between its neighbours, with the link that each tampered
+/// version breaks.
 public final class ChainAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private static final Address BEFORE = Address.of("(before)", 0);

@@ -23,10 +23,8 @@ import dsim.trace.TraceEvent;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The answer of a scenario with clients. It reports on one client, as {@code live bitcoin} does, and prefers a client
- * that tampers.
- */
+/// The answer of a scenario with clients. It reports on one client, as `live bitcoin` does, and prefers a client that
+/// tampers.
 public final class ClientReport implements ReportObserver, StateSink {
 
     private final ClientConfig config;

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What peers do with the versions of a block that one client submits, and the reasons that they give. */
+/// What peers do with the versions of a block that one client submits, and the reasons that they give.
 public final class Reactions implements StateSink {
 
     private record Row(
@@ -41,10 +41,10 @@ public final class Reactions implements StateSink {
     private final Set<String> crashedDuringSubmission = new HashSet<>();
     private Optional<Submitting> submission = Optional.empty();
 
-    /** Bitcoin Core sends no reason, but a node of the same run reports it, as Core does in its log. */
+    /// Bitcoin Core sends no reason, but a node of the same run reports it, as Core does in its log.
     private Optional<BlockRejected> logged = Optional.empty();
 
-    /** Why the peer has rejected the last tampered version that it has judged, as a sentence. */
+    /// Why the peer has rejected the last tampered version that it has judged, as a sentence.
     private Optional<String> lastRejection = Optional.empty();
 
     private boolean isAnyAccepted;
@@ -113,7 +113,7 @@ public final class Reactions implements StateSink {
         return rows.isEmpty();
     }
 
-    /** Whether the peer has accepted a tampered version, or has given a reason against the last tampered version. */
+    /// Whether the peer has accepted a tampered version, or has given a reason against the last tampered version.
     boolean isConclusive() {
         return isAnyAccepted || lastRejection.isPresent();
     }
@@ -122,7 +122,7 @@ public final class Reactions implements StateSink {
         return isAnyAccepted;
     }
 
-    /** The sentence about the last rejection; empty if there is none. */
+    /// The sentence about the last rejection; empty if there is none.
     String rejection() {
         return lastRejection.orElse("");
     }
@@ -131,12 +131,12 @@ public final class Reactions implements StateSink {
         return rows.stream().anyMatch(row -> crashedHosts.contains(row.peer.host()));
     }
 
-    /** Whether the peer has crashed without judging any version. */
+    /// Whether the peer has crashed without judging any version.
     boolean areLostInCrash() {
         return hasPeerCrashed() && !isAnyAccepted && rows.stream().allMatch(row -> row.reason.isEmpty());
     }
 
-    /** One line for each version and verdict, even if a restarted client has submitted the version again. */
+    /// One line for each version and verdict, even if a restarted client has submitted the version again.
     Table brief() {
         Map<List<String>, Row> distinct = new LinkedHashMap<>();
         rows.forEach(row -> distinct.putIfAbsent(List.of(row.version, verdict(row)), row));
@@ -172,7 +172,7 @@ public final class Reactions implements StateSink {
                 .build();
     }
 
-    /** Adds JSON fields to each row of the {@link #table}, for the facts that its details give only in words. */
+    /// Adds JSON fields to each row of the [#table], for the facts that its details give only in words.
     Section conduct() {
         return new Value.Fields(() -> ImmutableMap.of(
                         "peers",

@@ -8,7 +8,7 @@ import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
 
-/** Says how far tampered blocks have spread, and whether the nodes agree at the end. */
+/// Says how far tampered blocks have spread, and whether the nodes agree at the end.
 public record SpreadAnswer(BlockSpread spread) implements PassiveObserver {
 
     @Override

@@ -17,20 +17,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/**
- * A tampered block and its validation.
- *
- * @param validations one for each variant
- * @param choice why this output was chosen
- * @param mining the result of redoing the proof of work
- */
+/// A tampered block and its validation.
+///
+/// @param validations one for each variant
+/// @param choice why this output was chosen
+/// @param mining the result of redoing the proof of work
 record TamperedBlock(Tampering tampering, ImmutableList<Validation> validations, String choice, String mining) {
 
-    /**
-     * Redirects an output, corrects the dependent fields and validates all variants.
-     *
-     * @throws IllegalArgumentException if the block has no such transaction or output
-     */
+    /// Redirects an output, corrects the dependent fields and validates all variants.
+    ///
+    /// @throws IllegalArgumentException if the block has no such transaction or output
     static TamperedBlock of(BlockOptions options, Block block, ChainContext context, ProgressListener progress) {
         Tampering tampering = Tampering.of(
                 block, Redirection.of(block, options.tx(), options.output(), options.payee(context.network())));
@@ -73,14 +69,14 @@ record TamperedBlock(Tampering tampering, ImmutableList<Validation> validations,
                 : "first transaction after the coinbase";
     }
 
-    /** Whether the changed header meets the target with the nonce of the original. */
+    /// Whether the changed header meets the target with the nonce of the original.
     boolean isLucky() {
         BlockHeader original = tampering.original().header();
         BlockHeader changed = tampering.last().block().header();
         return !changed.equals(original) && changed.nonce() == original.nonce() && changed.hasProofOfWork();
     }
 
-    /** Another payee for the same output, with which the block's hash misses the target. */
+    /// Another payee for the same output, with which the block's hash misses the target.
     Optional<Script> unluckyPayee() {
         Redirection change = tampering.redirection();
         return IntStream.rangeClosed(0x12, 0xff)
@@ -95,12 +91,12 @@ record TamperedBlock(Tampering tampering, ImmutableList<Validation> validations,
                 .findFirst();
     }
 
-    /** Whether the block has changed, and still breaks no rule that could be checked. */
+    /// Whether the block has changed, and still breaks no rule that could be checked.
     boolean isUndetected() {
         return !tampering.changesNothing() && last().isValid();
     }
 
-    /** The validation of the variant with the most corrections. */
+    /// The validation of the variant with the most corrections.
     Validation last() {
         return validations.getLast();
     }

@@ -17,13 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The main figure of the Bitcoin lab. From the bottom up, it shows the changed payee, the path through the merkle tree,
- * and a table in which three versions of the block meet three checks.
- */
+/// The main figure of the Bitcoin lab. From the bottom up, it shows the changed payee, the path through the merkle
+/// tree, and a table in which three versions of the block meet three checks.
 final class TamperingFigure {
 
-    /** The digits that name a hash. */
+    /// The digits that name a hash.
     private static final int DIGITS = 6;
 
     private static final double LEVEL = 44;
@@ -48,12 +46,10 @@ final class TamperingFigure {
         this.next = next;
     }
 
-    /**
-     * Draws a tampered block.
-     *
-     * @param payees the old and the new payee, in words
-     * @param next the header of the next block, if it is known
-     */
+    /// Draws a tampered block.
+    ///
+    /// @param payees the old and the new payee, in words
+    /// @param next the header of the next block, if it is known
     static BoxDiagram of(TamperedBlock tampered, List<String> payees, Optional<BlockHeader> next) {
         TamperingFigure figure = new TamperingFigure(tampered, next);
         figure.addChecks(figure.addPath(payees));
@@ -64,7 +60,7 @@ final class TamperingFigure {
                 ImmutableList.copyOf(figure.links));
     }
 
-    /** Adds the boxes from the payee to the merkle root, and returns the root's box. */
+    /// Adds the boxes from the payee to the merkle root, and returns the root's box.
     private Box addPath(List<String> payees) {
         int transaction = tampering.redirection().transaction();
         MerkleTree before = tampering.original().merkleTree();
@@ -94,7 +90,7 @@ final class TamperingFigure {
         return box;
     }
 
-    /** A sibling stands on the side on which it is hashed. It changes only if it covers a repaired coinbase. */
+    /// A sibling stands on the side on which it is hashed. It changes only if it covers a repaired coinbase.
     private static Box sibling(MerkleTree.Step old, MerkleTree.Step step, boolean isAlone) {
         double x = step.index() % 2 == 0 ? SIBLING_X : -SIBLING_X;
         double y = -step.level() * LEVEL;
@@ -107,7 +103,7 @@ final class TamperingFigure {
         return new Box(x, y, SIBLING_WIDTH, Tone.HIGHLIGHTED, "sibling " + hash, "(new coinbase)");
     }
 
-    /** Adds the table. The most repaired version is its lowest row, because that version has the root below it. */
+    /// Adds the table. The most repaired version is its lowest row, because that version has the root below it.
     private void addChecks(Box root) {
         List<Variant> versions = List.of(
                 new Variant(Step.ORIGINAL, tampering.original()),

@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Follows a changed output through the hashes that depend on it, with one stage for each hash. */
+/// Follows a changed output through the hashes that depend on it, with one stage for each hash.
 final class TamperingWorking {
 
     private static final int LEADING_DIGITS = 4;
 
-    /** A value in the original block and in the tampered block, and why it has changed or not. */
+    /// A value in the original block and in the tampered block, and why it has changed or not.
     private record Row(String field, String original, String tampered, String reason) {
 
         static Row of(String field, Hash256 original, Hash256 tampered, String reason) {
@@ -31,7 +31,7 @@ final class TamperingWorking {
 
     private List<Row> explained = List.of();
 
-    /** The stages for a version of a block. Rows that the previous version has already explained get no stage. */
+    /// The stages for a version of a block. Rows that the previous version has already explained get no stage.
     List<Appearance> stages(String client, Block original, Block version) {
         if (version.transactions().equals(original.transactions())) {
             return List.of();
@@ -104,7 +104,7 @@ final class TamperingWorking {
                 + againstTarget(version.header());
     }
 
-    /** The leading digits decide the comparison, but the pictures name a hash by its last digits. */
+    /// The leading digits decide the comparison, but the pictures name a hash by its last digits.
     private static String againstTarget(BlockHeader header) {
         String hash = header.hash().toString();
         String target = header.target().digits();
@@ -113,7 +113,7 @@ final class TamperingWorking {
                 + "…";
     }
 
-    /** How many leading digits show whether a header's hash meets its target. */
+    /// How many leading digits show whether a header's hash meets its target.
     static int decidingDigits(BlockHeader header) {
         String hash = header.hash().toString();
         String common = Strings.commonPrefix(hash, header.target().digits());

@@ -7,7 +7,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import org.bouncycastle.util.BigIntegers;
 
-/** The Base58Check encoding of addresses, with a checksum of 4 bytes. */
+/// The Base58Check encoding of addresses, with a checksum of 4 bytes.
 final class Base58 {
 
     private static final String DIGITS = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
@@ -17,7 +17,7 @@ final class Base58 {
 
     private Base58() {}
 
-    /** Encodes bytes with a checksum. */
+    /// Encodes bytes with a checksum.
     static String print(ByteString content) {
         byte[] bytes = Bytes.concat(content.toByteArray(), checksum(content.toByteArray()));
         StringBuilder digits = new StringBuilder();
@@ -33,11 +33,9 @@ final class Base58 {
         return digits.reverse().toString();
     }
 
-    /**
-     * Decodes a text and checks its checksum.
-     *
-     * @throws IllegalArgumentException if the text is invalid
-     */
+    /// Decodes a text and checks its checksum.
+    ///
+    /// @throws IllegalArgumentException if the text is invalid
     static ByteString parse(String text) {
         if (text.length() > LENGTH_MAX) {
             throw new IllegalArgumentException("it is too long: " + text.length() + " characters");

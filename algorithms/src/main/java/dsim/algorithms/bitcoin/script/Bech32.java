@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The encoding of witness addresses: version 0 as Bech32 (BIP 173), others as Bech32m (BIP 350). */
+/// The encoding of witness addresses: version 0 as Bech32 (BIP 173), others as Bech32m (BIP 350).
 final class Bech32 {
 
     private static final String LETTERS = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
@@ -18,14 +18,14 @@ final class Bech32 {
     private static final int LENGTH_MAX = 90;
     private static final int BITS = 5;
 
-    /** The usual encoding of five bits each, with other digits. */
+    /// The usual encoding of five bits each, with other digits.
     private static final BaseEncoding BASE32 = BaseEncoding.base32().omitPadding();
 
     private static final String DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
     private Bech32() {}
 
-    /** The address of a witness program. */
+    /// The address of a witness program.
     static String print(String prefix, WitnessProgram witness) {
         StringBuilder letters = new StringBuilder();
         letters.append(LETTERS.charAt(witness.version()));
@@ -37,17 +37,15 @@ final class Bech32 {
         return prefix + "1" + letters;
     }
 
-    /** Whether a text starts like an address with this prefix. */
+    /// Whether a text starts like an address with this prefix.
     static boolean beginsWith(String prefix, String text) {
         return text.toLowerCase(Locale.ROOT).startsWith(prefix + "1");
     }
 
-    /**
-     * Parses an address.
-     *
-     * @param text starts with the prefix
-     * @throws IllegalArgumentException if the text is invalid
-     */
+    /// Parses an address.
+    ///
+    /// @param text starts with the prefix
+    /// @throws IllegalArgumentException if the text is invalid
     static WitnessProgram parse(String prefix, String text) {
         String lower = text.toLowerCase(Locale.ROOT);
         if (!lower.equals(text) && !text.toUpperCase(Locale.ROOT).equals(text)) {

@@ -8,19 +8,19 @@ import java.util.OptionalInt;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The script of a coinbase: the height (since BIP 34) and any data of the miner. */
+/// The script of a coinbase: the height (since BIP 34) and any data of the miner.
 public final class CoinbaseScript {
 
     private static final int NAMES_HEIGHT_FROM_VERSION = 2;
     private static final int HEIGHT_SIZE_MAX = 4;
     private static final int TEXT_MIN = 4;
 
-    /** No control characters, line separators or invalid bytes. */
+    /// No control characters, line separators or invalid bytes.
     private static final Pattern TEXT = Pattern.compile("[^\\p{C}\\p{Zl}\\p{Zp}\uFFFD]+");
 
     private CoinbaseScript() {}
 
-    /** The height in the coinbase of a block, if its version requires one. */
+    /// The height in the coinbase of a block, if its version requires one.
     public static OptionalInt heightOf(Block block) {
         if (block.header().version() < NAMES_HEIGHT_FROM_VERSION
                 || block.coinbase().isEmpty()) {
@@ -39,19 +39,19 @@ public final class CoinbaseScript {
         }
     }
 
-    /** Whether a coinbase script starts with a height. */
+    /// Whether a coinbase script starts with a height.
     public static boolean names(int height, Script script) {
         return script.toString().startsWith(startFor(height).toHex());
     }
 
-    /** The start of the coinbase script at a height: it pushes the height. */
+    /// The start of the coinbase script at a height: it pushes the height.
     public static ByteString startFor(int height) {
         return height >= 1 && height <= 16
                 ? ByteString.of((byte) (Op.PUSH_1 + height - 1))
                 : Scripts.pushOf(ScriptNumber.of(height));
     }
 
-    /** The longest UTF-8 text in a script, of at least four characters without control characters; otherwise empty. */
+    /// The longest UTF-8 text in a script, of at least four characters without control characters; otherwise empty.
     public static String textOf(Script script) {
         String longest = TEXT.matcher(new String(script.bytes().toByteArray(), StandardCharsets.UTF_8))
                 .results()

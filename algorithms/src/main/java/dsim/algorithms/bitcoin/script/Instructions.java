@@ -3,7 +3,7 @@ package dsim.algorithms.bitcoin.script;
 import dsim.actor.ByteString;
 import dsim.algorithms.bitcoin.chain.Script;
 
-/** Iterates over the instructions of a script. The last one may be incomplete. Not thread-safe. */
+/// Iterates over the instructions of a script. The last one may be incomplete. Not thread-safe.
 final class Instructions {
 
     private final byte[] bytes;
@@ -20,7 +20,7 @@ final class Instructions {
         this.bytes = bytes;
     }
 
-    /** Moves to the next instruction. False at the end, and if the next one is incomplete. */
+    /// Moves to the next instruction. False at the end, and if the next one is incomplete.
     boolean next() {
         if (at == bytes.length || isBroken) {
             return false;
@@ -53,12 +53,12 @@ final class Instructions {
         return op;
     }
 
-    /** Whether the instruction pushes the bytes that follow it. */
+    /// Whether the instruction pushes the bytes that follow it.
     boolean isPush() {
         return op <= Op.PUSHDATA4;
     }
 
-    /** The number 1 to 16 that the instruction pushes; otherwise -1. */
+    /// The number 1 to 16 that the instruction pushes; otherwise -1.
     int small() {
         return op >= Op.PUSH_1 && op <= Op.PUSH_16 ? op - Op.PUSH_1 + 1 : -1;
     }
@@ -79,7 +79,7 @@ final class Instructions {
         at = position;
     }
 
-    /** Whether the script ends within an instruction. Known at its end. */
+    /// Whether the script ends within an instruction. Known at its end.
     boolean isBroken() {
         return isBroken;
     }

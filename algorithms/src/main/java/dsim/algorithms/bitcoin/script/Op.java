@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Opcodes. The lowest ones push as many of the following bytes. */
+/// Opcodes. The lowest ones push as many of the following bytes.
 final class Op {
 
     static final int PUSHDATA1 = 0x4c;
@@ -32,7 +32,7 @@ final class Op {
     static final int NOP4 = 0xb3;
     static final int NOP10 = 0xb9;
 
-    /** Disabled since 2010: a script that contains one of them is invalid, even if it is not executed. */
+    /// Disabled since 2010: a script that contains one of them is invalid, even if it is not executed.
     static final ImmutableSet<Integer> DISABLED =
             ImmutableSet.of(0x7e, 0x7f, 0x80, 0x81, 0x83, 0x84, 0x85, 0x86, 0x8d, 0x8e, 0x95, 0x96, 0x97, 0x98, 0x99);
 
@@ -69,7 +69,7 @@ final class Op {
         return ImmutableList.copyOf(names);
     }
 
-    /** The name of an opcode that pushes no following bytes. */
+    /// The name of an opcode that pushes no following bytes.
     static String name(int op) {
         return NAMES.get(op);
     }

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The recipient of an output as text: an address or a script. */
+/// The recipient of an output as text: an address or a script.
 public final class Payee {
 
     private static final Pattern HEXADECIMAL = Pattern.compile("(?:[0-9a-fA-F]{2})+");
@@ -17,7 +17,7 @@ public final class Payee {
 
     private Payee() {}
 
-    /** Type and address of an output script, such as {@code P2PKH 1Q2TWH…}. */
+    /// Type and address of an output script, such as `P2PKH 1Q2TWH…`.
     public static String describe(Script script, BitcoinNetwork network) {
         ScriptType type = Scripts.typeOf(script);
         return switch (type) {
@@ -35,7 +35,7 @@ public final class Payee {
         };
     }
 
-    /** The address of a script, if its type has one. */
+    /// The address of a script, if its type has one.
     public static Optional<String> addressOf(Script script, BitcoinNetwork network) {
         return switch (Scripts.typeOf(script)) {
             case PAY_TO_KEY_HASH ->
@@ -48,7 +48,7 @@ public final class Payee {
         };
     }
 
-    /** The address of a public key's hash. */
+    /// The address of a public key's hash.
     public static String addressOfKey(ByteString key, BitcoinNetwork network) {
         return base58(network.addresses().keyHash(), Digests.hash160(key));
     }
@@ -57,11 +57,9 @@ public final class Payee {
         return Base58.print(new ChainWriter().putByte(prefix).putBytes(hash).toByteString());
     }
 
-    /**
-     * Parses an address, or a script in hexadecimal digits.
-     *
-     * @throws IllegalArgumentException if the text is neither
-     */
+    /// Parses an address, or a script in hexadecimal digits.
+    ///
+    /// @throws IllegalArgumentException if the text is neither
     public static Script parse(String text, BitcoinNetwork network) {
         if (HEXADECIMAL.matcher(text).matches()) {
             return Script.ofHex(text);

@@ -1,6 +1,6 @@
 package dsim.algorithms.bitcoin.script;
 
-/** Why an input must not spend its output. The messages are the same as in Bitcoin Core. */
+/// Why an input must not spend its output. The messages are the same as in Bitcoin Core.
 public enum ScriptFault {
     EVAL_FALSE("Script evaluated without error but finished with a false/empty top stack element"),
     VERIFY("Script failed an OP_VERIFY operation"),

@@ -1,6 +1,6 @@
 package dsim.algorithms.bitcoin.script;
 
-/** A script has failed. */
+/// A script has failed.
 final class ScriptFaultException extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -11,9 +11,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * Executes one script on a stack, as Bitcoin Core's {@code EvalScript} does with consensus rules only. Not thread-safe.
- */
+/// Executes one script on a stack, as Bitcoin Core's `EvalScript` does with consensus rules only. Not thread-safe.
 final class ScriptMachine {
 
     private static final int SCRIPT_SIZE_MAX = 10_000;
@@ -40,12 +38,10 @@ final class ScriptMachine {
         this.signatures = signatures;
     }
 
-    /**
-     * Executes a script.
-     *
-     * @param stack the last element is the top
-     * @throws ScriptFaultException if it fails; the stack is then undefined
-     */
+    /// Executes a script.
+    ///
+    /// @param stack the last element is the top
+    /// @throws ScriptFaultException if it fails; the stack is then undefined
     static void run(Script script, List<ByteString> stack, SignatureCheck signatures) throws ScriptFaultException {
         new ScriptMachine(script, stack, signatures).run();
     }
@@ -185,20 +181,20 @@ final class ScriptMachine {
         }
     }
 
-    /** Moves the element at a depth to the top. */
+    /// Moves the element at a depth to the top.
     private void lift(int depth) throws ScriptFaultException {
         need(depth);
         push(stack.remove(stack.size() - depth));
     }
 
-    /** Pushes copies of elements, starting with the one at a depth. */
+    /// Pushes copies of elements, starting with the one at a depth.
     private void copy(int depth, int count) throws ScriptFaultException {
         for (int i = 0; i < count; i++) {
             push(top(depth));
         }
     }
 
-    /** The element at a depth, from 1. */
+    /// The element at a depth, from 1.
     private ByteString top(int depth) throws ScriptFaultException {
         need(depth);
         return stack.get(stack.size() - depth);
@@ -349,7 +345,7 @@ final class ScriptMachine {
         return (int) count;
     }
 
-    /** Removes elements from the top; the top one comes first. */
+    /// Removes elements from the top; the top one comes first.
     private List<ByteString> popAll(int count) throws ScriptFaultException {
         List<ByteString> all = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -358,12 +354,12 @@ final class ScriptMachine {
         return all;
     }
 
-    /** The script after its last executed separator. */
+    /// The script after its last executed separator.
     private ByteString code() {
         return ByteString.of(script, separator, script.length - separator);
     }
 
-    /** A script without the pushes of a signature, which cannot sign itself. */
+    /// A script without the pushes of a signature, which cannot sign itself.
     private static ByteString without(ByteString code, ByteString signature) {
         byte[] bytes = code.toByteArray();
         byte[] pushed = Scripts.pushOf(signature).toByteArray();

@@ -5,19 +5,17 @@ import dsim.actor.ByteString;
 import java.math.BigInteger;
 import java.util.Collections;
 
-/** Numbers on the stack: little-endian, the highest bit is the sign, without superfluous bytes. */
+/// Numbers on the stack: little-endian, the highest bit is the sign, without superfluous bytes.
 final class ScriptNumber {
 
     private static final int SIGN = 0x80;
 
     private ScriptNumber() {}
 
-    /**
-     * Parses a number.
-     *
-     * @param sizeMax maximum number of bytes: 4, or 5 for lock times
-     * @throws ScriptFaultException if it is longer
-     */
+    /// Parses a number.
+    ///
+    /// @param sizeMax maximum number of bytes: 4, or 5 for lock times
+    /// @throws ScriptFaultException if it is longer
     static long parse(ByteString bytes, int sizeMax) throws ScriptFaultException {
         int size = bytes.size();
         if (size > sizeMax) {
@@ -43,7 +41,7 @@ final class ScriptNumber {
         return ByteString.of(bytes);
     }
 
-    /** Whether bytes are true: any bit except the sign is set. */
+    /// Whether bytes are true: any bit except the sign is set.
     static boolean isTrue(ByteString bytes) {
         for (int i = 0; i < bytes.size(); i++) {
             if (bytes.at(i) != 0) {

@@ -7,42 +7,40 @@ import dsim.algorithms.bitcoin.chain.RuleHeights;
 import java.util.EnumSet;
 import java.util.OptionalInt;
 
-/** Script rules that were introduced after the first version. */
+/// Script rules that were introduced after the first version.
 public enum ScriptRule {
 
-    /** Scripts that are paid by their hash are executed (BIP 16). */
+    /// Scripts that are paid by their hash are executed (BIP 16).
     SCRIPT_HASH,
 
-    /** Signatures are strict DER (BIP 66). */
+    /// Signatures are strict DER (BIP 66).
     STRICT_DER,
 
-    /** OP_CHECKLOCKTIMEVERIFY (BIP 65). */
+    /// OP_CHECKLOCKTIMEVERIFY (BIP 65).
     CHECK_LOCK_TIME,
 
-    /** OP_CHECKSEQUENCEVERIFY (BIP 112). */
+    /// OP_CHECKSEQUENCEVERIFY (BIP 112).
     CHECK_SEQUENCE,
 
-    /** Witness programs (BIP 141, 143). */
+    /// Witness programs (BIP 141, 143).
     WITNESS,
 
-    /** The extra argument of OP_CHECKMULTISIG is empty (BIP 147). */
+    /// The extra argument of OP_CHECKMULTISIG is empty (BIP 147).
     NULL_DUMMY,
 
-    /** Taproot outputs (BIP 341). */
+    /// Taproot outputs (BIP 341).
     TAPROOT;
 
-    /** The only block of the main network that violates the rules of taproot, which were introduced later. */
+    /// The only block of the main network that violates the rules of taproot, which were introduced later.
     private static final int BEFORE_TAPROOT = 692_261;
 
-    /** BIP 16 is active since 2012-04-01. */
+    /// BIP 16 is active since 2012-04-01.
     private static final long SCRIPT_HASH_FROM = 1_333_238_400;
 
-    /**
-     * The rules that are active in a block.
-     *
-     * @param height of the block; if unknown, only rules that depend on the time are included
-     * @param time of the block, in seconds since 1970
-     */
+    /// The rules that are active in a block.
+    ///
+    /// @param height of the block; if unknown, only rules that depend on the time are included
+    /// @param time of the block, in seconds since 1970
     public static ImmutableSet<ScriptRule> inForce(BitcoinNetwork network, OptionalInt height, long time) {
         EnumSet<ScriptRule> rules = EnumSet.noneOf(ScriptRule.class);
         RuleHeights from = network.rules();

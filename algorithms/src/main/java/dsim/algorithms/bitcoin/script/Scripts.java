@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 
-/** Types of scripts, their payees, and their instructions as text. */
+/// Types of scripts, their payees, and their instructions as text.
 public final class Scripts {
 
     private static final int HASH160 = 20;
@@ -18,21 +18,19 @@ public final class Scripts {
 
     private Scripts() {}
 
-    /** Pays to a key hash of 20 bytes. */
+    /// Pays to a key hash of 20 bytes.
     public static Script toKeyHash(ByteString hash) {
         return Script.ofHex("76a914" + hash + "88ac");
     }
 
-    /** Pays to a script hash of 20 bytes. */
+    /// Pays to a script hash of 20 bytes.
     public static Script toScriptHash(ByteString hash) {
         return Script.ofHex("a914" + hash + "87");
     }
 
-    /**
-     * Pays to a witness program.
-     *
-     * @param version 0 to 16
-     */
+    /// Pays to a witness program.
+    ///
+    /// @param version 0 to 16
     public static Script toWitness(int version, ByteString program) {
         return new Script(new ChainWriter()
                 .putByte(version == 0 ? 0 : Op.PUSH_1 + version - 1)
@@ -55,7 +53,7 @@ public final class Scripts {
         return multisigKeys(script).isEmpty() ? ScriptType.OTHER : ScriptType.MULTISIG;
     }
 
-    /** The key, hash or program in an output script, if its type has one. */
+    /// The key, hash or program in an output script, if its type has one.
     public static Optional<ByteString> targetOf(Script script) {
         Matcher form = typeOf(script).form().matcher(script.toString());
         return form.matches() && form.groupCount() > 0
@@ -63,7 +61,7 @@ public final class Scripts {
                 : WitnessProgram.of(script).map(WitnessProgram::program);
     }
 
-    /** The keys of a multisig script; empty for other scripts. */
+    /// The keys of a multisig script; empty for other scripts.
     public static ImmutableList<ByteString> multisigKeys(Script script) {
         ByteString bytes = script.bytes();
         int last = bytes.size() - 1;
@@ -88,13 +86,13 @@ public final class Scripts {
         return isWhole ? keys.build() : ImmutableList.of();
     }
 
-    /** The required number of signatures of a multisig script. */
+    /// The required number of signatures of a multisig script.
     public static int multisigNeeds(Script script) {
         Instructions instructions = new Instructions(script);
         return instructions.next() ? instructions.small() : 0;
     }
 
-    /** The shortest script that pushes some bytes. */
+    /// The shortest script that pushes some bytes.
     static ByteString pushOf(ByteString pushed) {
         ChainWriter out = new ChainWriter();
         int size = pushed.size();
@@ -110,11 +108,9 @@ public final class Scripts {
         return out.putByte(size).putBytes(pushed).toByteString();
     }
 
-    /**
-     * The number of signature checks of a script, as counted for the limit of a block.
-     *
-     * @param countsKeys whether a multisig counts as its number of keys, if known; otherwise as 20
-     */
+    /// The number of signature checks of a script, as counted for the limit of a block.
+    ///
+    /// @param countsKeys whether a multisig counts as its number of keys, if known; otherwise as 20
     public static int sigops(Script script, boolean countsKeys) {
         int count = 0;
         int before = -1;
@@ -131,10 +127,8 @@ public final class Scripts {
         return count;
     }
 
-    /**
-     * The bytes that the last instruction pushes, if the script only pushes data: in an input, the script of a script
-     * hash.
-     */
+    /// The bytes that the last instruction pushes, if the script only pushes data: in an input, the script of a script
+    /// hash.
     public static Optional<Script> lastPush(Script script) {
         Optional<Script> last = Optional.empty();
         Instructions instructions = new Instructions(script);
@@ -147,10 +141,7 @@ public final class Scripts {
         return instructions.isBroken() ? Optional.empty() : last;
     }
 
-    /**
-     * The instructions as text, such as {@code OP_DUP OP_HASH160 62e907b1… OP_EQUALVERIFY OP_CHECKSIG}, with all
-     * digits.
-     */
+    /// The instructions as text, such as `OP_DUP OP_HASH160 62e907b1… OP_EQUALVERIFY OP_CHECKSIG`, with all digits.
     public static String inWords(Script script) {
         StringBuilder words = new StringBuilder();
         Instructions instructions = new Instructions(script);

@@ -7,15 +7,13 @@ import dsim.algorithms.bitcoin.chain.TxIn;
 import dsim.algorithms.bitcoin.crypto.EcdsaSignature;
 import dsim.algorithms.bitcoin.crypto.Secp256k1;
 
-/**
- * The transaction context of a script.
- *
- * @param signed the transaction
- * @param input index of the input that the script belongs to
- * @param value of the spent output, in satoshi
- * @param rules the active rules
- * @param isWitness whether the script is in a witness, whose signatures cover other data
- */
+/// The transaction context of a script.
+///
+/// @param signed the transaction
+/// @param input index of the input that the script belongs to
+/// @param value of the spent output, in satoshi
+/// @param rules the active rules
+/// @param isWitness whether the script is in a witness, whose signatures cover other data
 record SignatureCheck(
         SignedTransaction signed, int input, long value, ImmutableSet<ScriptRule> rules, boolean isWitness) {
 
@@ -32,13 +30,11 @@ record SignatureCheck(
         return new SignatureCheck(signed, input, value, rules, true);
     }
 
-    /**
-     * Verifies a signature of the transaction.
-     *
-     * @param signature with its type byte
-     * @param code the executed script
-     * @throws ScriptFaultException if the encoding of the signature is invalid
-     */
+    /// Verifies a signature of the transaction.
+    ///
+    /// @param signature with its type byte
+    /// @param code the executed script
+    /// @throws ScriptFaultException if the encoding of the signature is invalid
     boolean check(ByteString signature, ByteString key, ByteString code) throws ScriptFaultException {
         if (signature.size() == 0) {
             return false;
@@ -59,7 +55,7 @@ record SignatureCheck(
                 : signed.signatureHash(input, code, type);
     }
 
-    /** Whether the transaction's lock time is at least the wanted one (BIP 65). */
+    /// Whether the transaction's lock time is at least the wanted one (BIP 65).
     boolean reachesLockTime(long wanted) {
         long lockTime = signed.transaction().lockTime();
         return (lockTime < LOCK_TIME_IS_TIME) == (wanted < LOCK_TIME_IS_TIME)
@@ -67,7 +63,7 @@ record SignatureCheck(
                 && spending().sequence() != TxIn.FINAL;
     }
 
-    /** Whether the input's relative lock time is at least the wanted one (BIP 112). */
+    /// Whether the input's relative lock time is at least the wanted one (BIP 112).
     boolean reachesSequence(long wanted) {
         if ((wanted & SEQUENCE_DISABLED) != 0) {
             return true;

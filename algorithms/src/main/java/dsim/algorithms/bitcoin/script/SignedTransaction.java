@@ -12,10 +12,8 @@ import dsim.algorithms.bitcoin.crypto.Digests;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/**
- * Computes the hashes that the signatures of a transaction cover. Immutable. Parts that all inputs share are computed
- * once.
- */
+/// Computes the hashes that the signatures of a transaction cover. Immutable. Parts that all inputs share are computed
+/// once.
 final class SignedTransaction {
 
     static final int ALL = 1;
@@ -24,7 +22,7 @@ final class SignedTransaction {
     static final int KIND = 0x1f;
     static final int ANYONE_CAN_PAY = 0x80;
 
-    /** The signed hash if the input has no output of the same index. */
+    /// The signed hash if the input has no output of the same index.
     private static final Hash256 ONE = Hash256.of("0".repeat(63) + "1");
 
     private static final TxOut NOTHING = new TxOut(-1, Script.EMPTY);
@@ -35,11 +33,9 @@ final class SignedTransaction {
     private final Hash256 allSequences;
     private final Hash256 allOutputs;
 
-    /**
-     * A transaction.
-     *
-     * @param spent the outputs that it spends, in the order of its inputs; empty if not all are known
-     */
+    /// A transaction.
+    ///
+    /// @param spent the outputs that it spends, in the order of its inputs; empty if not all are known
     SignedTransaction(Transaction transaction, ImmutableList<TxOut> spent) {
         this.transaction = transaction;
         this.spent = spent;
@@ -74,13 +70,11 @@ final class SignedTransaction {
         return !spent.isEmpty();
     }
 
-    /**
-     * The hash for a signature without a witness.
-     *
-     * @param input index of the signed input
-     * @param script the executed script after its last separator
-     * @param type determines the covered parts: the last byte of the signature, or 32 bits
-     */
+    /// The hash for a signature without a witness.
+    ///
+    /// @param input index of the signed input
+    /// @param script the executed script after its last separator
+    /// @param type determines the covered parts: the last byte of the signature, or 32 bits
     Hash256 signatureHash(int input, ByteString script, int type) {
         int kind = type & KIND;
         boolean isAlone = (type & ANYONE_CAN_PAY) != 0;
@@ -111,7 +105,7 @@ final class SignedTransaction {
         return Hash256.ofContent(out.toByteArray());
     }
 
-    /** The hash for a signature in a witness of version 0 (BIP 143). */
+    /// The hash for a signature in a witness of version 0 (BIP 143).
     Hash256 witnessSignatureHash(int input, ByteString script, long value, int type) {
         int kind = type & KIND;
         boolean isAlone = (type & ANYONE_CAN_PAY) != 0;
@@ -134,12 +128,10 @@ final class SignedTransaction {
         return Hash256.ofContent(out.toByteArray());
     }
 
-    /**
-     * The hash for a key path signature (BIP 341). Empty if the signature covers the output of the input's index, and
-     * there is none.
-     *
-     * @param coin the spent output
-     */
+    /// The hash for a key path signature (BIP 341). Empty if the signature covers the output of the input's index, and
+    /// there is none.
+    ///
+    /// @param coin the spent output
     Optional<ByteString> taprootSignatureHash(int input, TxOut coin, TaprootWitness witness) {
         int type = witness.type();
         int kind = type & ~ANYONE_CAN_PAY;

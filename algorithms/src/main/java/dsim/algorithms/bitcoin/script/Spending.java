@@ -13,12 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Verifies that the inputs of a transaction may spend their outputs: runs the scripts and checks the signatures, as
- * Bitcoin Core's {@code VerifyScript} does. Not checked: script paths of taproot (BIP 342).
- *
- * <p>Immutable; one object for all inputs of a transaction.
- */
+/// Verifies that the inputs of a transaction may spend their outputs: runs the scripts and checks the signatures, as
+/// Bitcoin Core's `VerifyScript` does. Not checked: script paths of taproot (BIP 342).
+///
+/// Immutable; one object for all inputs of a transaction.
 public final class Spending {
 
     private static final int WITNESS_ITEM_MAX = 520;
@@ -26,20 +24,16 @@ public final class Spending {
     private final SignedTransaction signed;
     private final ImmutableSet<ScriptRule> rules;
 
-    /**
-     * A transaction and the rules of its block.
-     *
-     * @param spent the outputs that it spends, in the order of its inputs; empty if not all are known
-     */
+    /// A transaction and the rules of its block.
+    ///
+    /// @param spent the outputs that it spends, in the order of its inputs; empty if not all are known
     public Spending(Transaction transaction, ImmutableList<TxOut> spent, ImmutableSet<ScriptRule> rules) {
         this.signed = new SignedTransaction(transaction, spent);
         this.rules = rules;
     }
 
-    /**
-     * Whether an input can be checked. Script paths of taproot cannot. A key path signature usually covers all spent
-     * outputs, so all of them must be known.
-     */
+    /// Whether an input can be checked. Script paths of taproot cannot. A key path signature usually covers all spent
+    /// outputs, so all of them must be known.
     public boolean canCheck(int input, TxOut coin) {
         if (!isTaproot(coin)) {
             return true;
@@ -56,11 +50,9 @@ public final class Spending {
         return TaprootWitness.of(signed.transaction().inputs().get(input).witness());
     }
 
-    /**
-     * Why an input must not spend its output; empty if it may.
-     *
-     * @param coin the output
-     */
+    /// Why an input must not spend its output; empty if it may.
+    ///
+    /// @param coin the output
     public Optional<ScriptFault> faultOf(int input, TxOut coin) {
         TxIn spending = signed.transaction().inputs().get(input);
         SignatureCheck check = new SignatureCheck(signed, input, coin.value(), rules, false);
@@ -108,12 +100,10 @@ public final class Spending {
                 ScriptFault.WITNESS_UNEXPECTED);
     }
 
-    /**
-     * Checks the witness, if the output script requires one.
-     *
-     * @param expected the required script of the input
-     * @return whether a witness is required
-     */
+    /// Checks the witness, if the output script requires one.
+    ///
+    /// @param expected the required script of the input
+    /// @return whether a witness is required
     private boolean verifyWitness(
             TxIn spending, Script script, ByteString expected, ScriptFault otherwise, SignatureCheck check)
             throws ScriptFaultException {

@@ -4,13 +4,11 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.ByteString;
 import java.util.Optional;
 
-/**
- * The witness of an input that spends a taproot output (BIP 341).
- *
- * @param stack without the annex: a signature (key path), or the arguments of a script, the script and its proof
- *     (script path)
- * @param annex signed data without a meaning yet
- */
+/// The witness of an input that spends a taproot output (BIP 341).
+///
+/// @param stack without the annex: a signature (key path), or the arguments of a script, the script and its proof
+///     (script path)
+/// @param annex signed data without a meaning yet
 record TaprootWitness(ImmutableList<ByteString> stack, Optional<ByteString> annex) {
 
     private static final int ANNEX = 0x50;
@@ -24,7 +22,7 @@ record TaprootWitness(ImmutableList<ByteString> stack, Optional<ByteString> anne
                 : new TaprootWitness(witness, Optional.empty());
     }
 
-    /** Whether it contains a script (BIP 342). */
+    /// Whether it contains a script (BIP 342).
     boolean isScriptPath() {
         return stack.size() > 1;
     }
@@ -34,19 +32,19 @@ record TaprootWitness(ImmutableList<ByteString> stack, Optional<ByteString> anne
                 stack.getFirst(), 0, Math.min(SIGNATURE_SIZE, stack.getFirst().size()));
     }
 
-    /** The type of the signature, which determines the covered parts; 0 by default. */
+    /// The type of the signature, which determines the covered parts; 0 by default.
     int type() {
         return stack.isEmpty() || stack.getFirst().size() <= SIGNATURE_SIZE
                 ? 0
                 : Scripts.opAt(stack.getFirst(), SIGNATURE_SIZE);
     }
 
-    /** Whether the signature covers only the output that its own input spends. */
+    /// Whether the signature covers only the output that its own input spends.
     boolean coversOwnInputOnly() {
         return (type() & SignedTransaction.ANYONE_CAN_PAY) != 0;
     }
 
-    /** Checks the form of a key path signature. */
+    /// Checks the form of a key path signature.
     Optional<ScriptFault> fault() {
         if (stack.isEmpty()) {
             return Optional.of(ScriptFault.WITNESS_PROGRAM_WITNESS_EMPTY);

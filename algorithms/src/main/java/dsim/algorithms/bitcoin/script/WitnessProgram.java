@@ -4,12 +4,10 @@ import dsim.actor.ByteString;
 import dsim.algorithms.bitcoin.chain.Script;
 import java.util.Optional;
 
-/**
- * A witness program in an output script (BIP 141).
- *
- * @param version 0 to 16
- * @param program 2 to 40 bytes
- */
+/// A witness program in an output script (BIP 141).
+///
+/// @param version 0 to 16
+/// @param program 2 to 40 bytes
 record WitnessProgram(int version, ByteString program) {
 
     static Optional<WitnessProgram> of(Script script) {

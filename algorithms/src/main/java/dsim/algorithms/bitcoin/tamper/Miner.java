@@ -7,10 +7,8 @@ import java.math.BigInteger;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 
-/**
- * Searches for a header whose hash meets its target: tries all nonces from 0 on, then the same one second later, and so
- * on. The same header always gives the same result.
- */
+/// Searches for a header whose hash meets its target: tries all nonces from 0 on, then the same one second later, and
+/// so on. The same header always gives the same result.
 public final class Miner {
 
     private static final long NONCES = 1L << 32;
@@ -19,24 +17,20 @@ public final class Miner {
 
     private Miner() {}
 
-    /**
-     * The result of a search.
-     *
-     * @param header the header that meets the target, if one was found
-     * @param tries number of tried headers
-     */
+    /// The result of a search.
+    ///
+    /// @param header the header that meets the target, if one was found
+    /// @param tries number of tried headers
     public record Result(Optional<BlockHeader> header, long tries) {}
 
     public static BigInteger expectedTries(BlockHeader header) {
         return header.target().work();
     }
 
-    /**
-     * Varies nonce and time of a header until it meets its target.
-     *
-     * @param triesMax maximum number of tries
-     * @param goesOn called regularly with the number of tries; false ends the search
-     */
+    /// Varies nonce and time of a header until it meets its target.
+    ///
+    /// @param triesMax maximum number of tries
+    /// @param goesOn called regularly with the number of tries; false ends the search
     public static Result mine(BlockHeader header, long triesMax, LongPredicate goesOn) {
         DoubleSha256 hashing = new DoubleSha256();
         byte[] hash = new byte[Hash256.SIZE];
@@ -67,7 +61,7 @@ public final class Miner {
         }
     }
 
-    /** A fast check before the exact one: whether the highest bytes of the hash, which come last, are low enough. */
+    /// A fast check before the exact one: whether the highest bytes of the hash, which come last, are low enough.
     private static boolean mayMeet(byte[] hash, BlockHeader header) {
         int size = header.target().bits() >>> 24;
         for (int i = Hash256.SIZE - 1; i >= Math.max(0, size); i--) {

@@ -10,38 +10,34 @@ import dsim.algorithms.bitcoin.script.Scripts;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * Redirects an output to another payee.
- *
- * @param transaction index in the block; 0 is the coinbase
- * @param output index in the transaction
- * @param script the new script
- */
+/// Redirects an output to another payee.
+///
+/// @param transaction index in the block; 0 is the coinbase
+/// @param output index in the transaction
+/// @param script the new script
 public record Redirection(int transaction, int output, Script script) {
 
-    /** The default payee: a key hash of twenty bytes 0x11, for which no key is known. */
+    /// The default payee: a key hash of twenty bytes 0x11, for which no key is known.
     public static final Script UNSPENDABLE = Scripts.toKeyHash(ByteString.ofHex("11".repeat(20)));
 
-    /** By default the transaction is the first one after the coinbase, or the coinbase if it is the only one. */
+    /// By default the transaction is the first one after the coinbase, or the coinbase if it is the only one.
     public static Redirection of(Block block, OptionalInt transaction, int output, Script script) {
         return new Redirection(transaction.orElse(isCoinbaseAlone(block) ? 0 : 1), output, script);
     }
 
-    /** Whether the coinbase is the only transaction, so that no signature covers any output. */
+    /// Whether the coinbase is the only transaction, so that no signature covers any output.
     public static boolean isCoinbaseAlone(Block block) {
         return block.transactions().size() < 2;
     }
 
-    /** Whether the output belongs to the coinbase, which is not signed. */
+    /// Whether the output belongs to the coinbase, which is not signed.
     public boolean isOfCoinbase() {
         return transaction == 0;
     }
 
-    /**
-     * The block with the new script and no other change.
-     *
-     * @throws IllegalArgumentException if the block has no such transaction or output
-     */
+    /// The block with the new script and no other change.
+    ///
+    /// @throws IllegalArgumentException if the block has no such transaction or output
     Block in(Block block) {
         // Clients emit this message, so stored runs depend on its words.
         Optional<String> obstacle = obstacleIn(block, "0 alone", "0 alone");
@@ -51,7 +47,7 @@ public record Redirection(int transaction, int output, Script script) {
         return block.withTransaction(transaction, it -> withOutput(it, output, script));
     }
 
-    /** Says that a block has no such transaction or output; empty if the block can be changed. */
+    /// Says that a block has no such transaction or output; empty if the block can be changed.
     public Optional<String> obstacleIn(Block block) {
         return obstacleIn(block, "only its coinbase, which is transaction 0", "only output 0");
     }

@@ -15,22 +15,18 @@ import dsim.algorithms.bitcoin.validation.RevealedScripts;
 import dsim.algorithms.bitcoin.validation.Validation;
 import java.util.Optional;
 
-/**
- * A block with a redirected output, in several versions.
- *
- * @param original the block before the change
- * @param redirection the change
- * @param variants one for each step that applies; each one includes the corrections of the one before
- */
+/// A block with a redirected output, in several versions.
+///
+/// @param original the block before the change
+/// @param redirection the change
+/// @param variants one for each step that applies; each one includes the corrections of the one before
 public record Tampering(Block original, Redirection redirection, ImmutableList<Variant> variants) {
 
     private static final int COMMITMENT_AT = 6;
 
-    /**
-     * Redirects an output and corrects all fields that need no proof of work.
-     *
-     * @throws IllegalArgumentException if the block has no such transaction or output
-     */
+    /// Redirects an output and corrects all fields that need no proof of work.
+    ///
+    /// @throws IllegalArgumentException if the block has no such transaction or output
     public static Tampering of(Block original, Redirection redirection) {
         Block changed = redirection.in(original);
         Block fixed = withMerkleRoot(changed);
@@ -43,12 +39,12 @@ public record Tampering(Block original, Redirection redirection, ImmutableList<V
         return new Tampering(original, redirection, variants.build());
     }
 
-    /** The block with the merkle root of its transactions in the header. */
+    /// The block with the merkle root of its transactions in the header.
     static Block withMerkleRoot(Block block) {
         return block.withHeader(block.header().withMerkleRoot(block.merkleTree().root()));
     }
 
-    /** The block with a new witness commitment; empty if its coinbase has none. */
+    /// The block with a new witness commitment; empty if its coinbase has none.
     private static Optional<Block> withWitnessCommitment(Block block) {
         int index = Validation.commitmentIndex(block);
         if (index < 0) {
@@ -73,7 +69,7 @@ public record Tampering(Block original, Redirection redirection, ImmutableList<V
                 withMerkleRoot(block.withTransaction(0, coinbase -> Redirection.withOutput(coinbase, index, renewed))));
     }
 
-    /** The variant with the most corrections. */
+    /// The variant with the most corrections.
     public Variant last() {
         return variants.getLast();
     }
@@ -82,11 +78,9 @@ public record Tampering(Block original, Redirection redirection, ImmutableList<V
         return variants.stream().filter(variant -> variant.step() == step).findFirst();
     }
 
-    /**
-     * Adds a variant with a mined header.
-     *
-     * @throws IllegalArgumentException if the header differs from the last variant in more than nonce and time
-     */
+    /// Adds a variant with a mined header.
+    ///
+    /// @throws IllegalArgumentException if the header differs from the last variant in more than nonce and time
     public Tampering withMined(BlockHeader header) {
         BlockHeader last = last().block().header();
         if (!header.withNonce(last.nonce()).withTime(last.time()).equals(last)) {
@@ -113,16 +107,14 @@ public record Tampering(Block original, Redirection redirection, ImmutableList<V
         return block.transactions().get(redirection.transaction()).txid();
     }
 
-    /** Whether the output already had the new script. */
+    /// Whether the output already had the new script.
     public boolean changesNothing() {
         return oldTxid().equals(newTxid());
     }
 
-    /**
-     * Validates a variant. The outputs of the transaction's old id do not exist any more.
-     *
-     * @param context of the original block
-     */
+    /// Validates a variant. The outputs of the transaction's old id do not exist any more.
+    ///
+    /// @param context of the original block
     public Validation validation(Variant variant, ChainContext context) {
         return Validation.of(variant.block(), changesNothing() ? context : context.withCoins(remaining(context)));
     }
@@ -137,11 +129,9 @@ public record Tampering(Block original, Redirection redirection, ImmutableList<V
                 oldTxid());
     }
 
-    /**
-     * All outputs except the outputs of one transaction.
-     *
-     * @param revealed scripts of unknown outputs, as revealed by the inputs of the original transaction
-     */
+    /// All outputs except the outputs of one transaction.
+    ///
+    /// @param revealed scripts of unknown outputs, as revealed by the inputs of the original transaction
     private record Remaining(Coins others, ImmutableMap<OutPoint, Script> revealed, Hash256 txid) implements Coins {
 
         @Override

@@ -14,7 +14,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The outputs of a sequence of blocks, in addition to other known outputs. Not thread-safe. */
+/// The outputs of a sequence of blocks, in addition to other known outputs. Not thread-safe.
 public final class ChainCoins implements Coins {
 
     private final Coins below;
@@ -23,11 +23,9 @@ public final class ChainCoins implements Coins {
     private final Map<OutPoint, Coin> made = new HashMap<>();
     private final Map<OutPoint, Hash256> spent = new HashMap<>();
 
-    /**
-     * Starts with known outputs.
-     *
-     * @param isComplete whether no other outputs exist than those that are known and added
-     */
+    /// Starts with known outputs.
+    ///
+    /// @param isComplete whether no other outputs exist than those that are known and added
     public ChainCoins(Coins below, boolean isComplete) {
         this(below, isComplete, _ -> true);
     }
@@ -38,17 +36,15 @@ public final class ChainCoins implements Coins {
         this.isWanted = isWanted;
     }
 
-    /** Tracks the coins of a whole chain, starting with its first block. */
+    /// Tracks the coins of a whole chain, starting with its first block.
     public static ChainCoins ofWholeChain() {
         return new ChainCoins(Coins.NONE, true);
     }
 
-    /**
-     * Tracks only the coins that a given block spends, through the blocks before it. Stores only outputs that the given
-     * block spends or creates again.
-     *
-     * @param isComplete whether all blocks before it will be added
-     */
+    /// Tracks only the coins that a given block spends, through the blocks before it. Stores only outputs that the
+    /// given block spends or creates again.
+    ///
+    /// @param isComplete whether all blocks before it will be added
     public static ChainCoins forBlock(Block block, boolean isComplete) {
         Set<OutPoint> wanted = new HashSet<>();
         for (Transaction transaction : block.transactions()) {
@@ -61,7 +57,7 @@ public final class ChainCoins implements Coins {
         return new ChainCoins(Coins.NONE, isComplete, wanted::contains);
     }
 
-    /** Adds a block. The output of the genesis block cannot be spent. */
+    /// Adds a block. The output of the genesis block cannot be spent.
     public void add(Block block, OptionalInt height) {
         for (Transaction transaction : block.transactions()) {
             add(transaction, transaction.txid(), height);

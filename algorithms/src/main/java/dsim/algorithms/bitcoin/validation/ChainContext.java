@@ -2,20 +2,17 @@ package dsim.algorithms.bitcoin.validation;
 
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
-import dsim.algorithms.bitcoin.chain.MedianTime;
 import dsim.algorithms.bitcoin.chain.Target;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/**
- * The known facts about the position of a block in its chain.
- *
- * @param height of the block, if known
- * @param previous the previous header, if known
- * @param medianTime the {@linkplain MedianTime median time} of the previous blocks, if known
- * @param coins known outputs of earlier blocks
- */
+/// The known facts about the position of a block in its chain.
+///
+/// @param height of the block, if known
+/// @param previous the previous header, if known
+/// @param medianTime the [median time][dsim.algorithms.bitcoin.chain.MedianTime] of the previous blocks, if known
+/// @param coins known outputs of earlier blocks
 public record ChainContext(
         BitcoinNetwork network,
         OptionalInt height,
@@ -23,7 +20,7 @@ public record ChainContext(
         OptionalLong medianTime,
         Coins coins) {
 
-    /** Up to this height, all blocks of the main network have the target of difficulty 1. */
+    /// Up to this height, all blocks of the main network have the target of difficulty 1.
     private static final int FIRST_TARGET_UNTIL = 32_255;
 
     private static final int TARGET_FOR = 2016;
@@ -32,7 +29,7 @@ public record ChainContext(
         return new ChainContext(network, height, previous, medianTime, others);
     }
 
-    /** The required target, if it can be derived from known blocks. */
+    /// The required target, if it can be derived from known blocks.
     Optional<Target> expectedTarget() {
         if (network.hasTrivialWork()) {
             return Optional.of(network.easiest());
@@ -45,7 +42,7 @@ public record ChainContext(
                 : Optional.empty();
     }
 
-    /** Whether the block has at least a height; false if its height is unknown. */
+    /// Whether the block has at least a height; false if its height is unknown.
     boolean isFrom(int from) {
         return height.isPresent() && height.getAsInt() >= from;
     }

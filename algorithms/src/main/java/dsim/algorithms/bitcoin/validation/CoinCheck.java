@@ -19,18 +19,16 @@ import dsim.algorithms.bitcoin.validation.Finding.Result;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Checks the spent outputs: existence, amounts, scripts and signatures. */
+/// Checks the spent outputs: existence, amounts, scripts and signatures.
 final class CoinCheck {
 
-    /** Number of blocks before an output of a coinbase may be spent. */
+    /// Number of blocks before an output of a coinbase may be spent.
     private static final int RIPE_AFTER = 100;
 
-    /** Two blocks of 2010 that repeat the coinbase of an earlier block. */
+    /// Two blocks of 2010 that repeat the coinbase of an earlier block.
     private static final ImmutableSet<Integer> REPEATED = ImmutableSet.of(91_842, 91_880);
 
-    /**
-     * From this height on, a coinbase can equal one from before BIP 34, whose script happens to start like a height.
-     */
+    /// From this height on, a coinbase can equal one from before BIP 34, whose script happens to start like a height.
     private static final int REPEATS_FROM = 1_983_702;
 
     private final Block block;
@@ -59,7 +57,7 @@ final class CoinCheck {
         this.coins = new ChainCoins(context.coins(), false);
     }
 
-    /** A block without its witnesses is checked by the rules of nodes that do not support them. */
+    /// A block without its witnesses is checked by the rules of nodes that do not support them.
     private static ImmutableSet<ScriptRule> rules(Block block, ChainContext context) {
         ImmutableSet<ScriptRule> rules = ScriptRule.inForce(
                 context.network(), context.height(), block.header().time());
@@ -80,7 +78,7 @@ final class CoinCheck {
         return ImmutableList.of(newOutputs(), inputs(), signatureChecks(), coinbaseValue(), scripts());
     }
 
-    /** Checks for unspent outputs with the same transaction id in earlier blocks. */
+    /// Checks for unspent outputs with the same transaction id in earlier blocks.
     private void outputs(int index, Transaction transaction) {
         for (int i = 0; i < transaction.outputs().size(); i++) {
             OutPoint at = new OutPoint(txids.get(index), i);
@@ -174,7 +172,7 @@ final class CoinCheck {
         }
     }
 
-    /** The outputs that a transaction spends; empty if not all are known. */
+    /// The outputs that a transaction spends; empty if not all are known.
     private ImmutableList<TxOut> spent(Transaction transaction) {
         ImmutableList<TxOut> known = transaction.inputs().stream()
                 .flatMap(input -> coins.coin(input.spends()).stream())
@@ -189,7 +187,7 @@ final class CoinCheck {
                 : OptionalLong.empty();
     }
 
-    /** The sum of all outputs; empty if an amount is out of range. */
+    /// The sum of all outputs; empty if an amount is out of range.
     private static OptionalLong total(Transaction transaction) {
         OptionalLong total = OptionalLong.of(0);
         for (TxOut output : transaction.outputs()) {
@@ -240,7 +238,7 @@ final class CoinCheck {
                 inputs == 0 ? "the coinbase, the only transaction, has no signature" : howMany(judged, unjudged));
     }
 
-    /** The result of a rule for inputs that has found no violation in the checked ones. */
+    /// The result of a rule for inputs that has found no violation in the checked ones.
     private Result coverage(boolean isComplete, int checked) {
         if (inputs == 0) {
             return Result.NOT_APPLICABLE;

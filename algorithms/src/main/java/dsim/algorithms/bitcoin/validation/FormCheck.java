@@ -14,7 +14,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
 
-/** Checks sizes, counts and ranges, which need no other block. */
+/// Checks sizes, counts and ranges, which need no other block.
 final class FormCheck {
 
     private static final int WEIGHT_MAX = 4_000_000;
@@ -147,10 +147,8 @@ final class FormCheck {
         }
     }
 
-    /**
-     * Whether the lock time has passed: compared with the time of the block or, since BIP 113, the median time before
-     * it.
-     */
+    /// Whether the lock time has passed: compared with the time of the block or, since BIP 113, the median time before
+    /// it.
     private boolean isFinal(Transaction transaction) {
         long lockTime = transaction.lockTime();
         boolean isTime = lockTime >= LOCK_TIME_IS_TIME;

@@ -17,19 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Finds scripts of unknown outputs that their inputs reveal: a key for P2PKH, a script for P2SH. A script is accepted
- * only if the signature is valid with it, which proves it, because the signature covers the script. Witness signatures
- * also cover the unknown amount, so they prove nothing here.
- */
+/// Finds scripts of unknown outputs that their inputs reveal: a key for P2PKH, a script for P2SH. A script is accepted
+/// only if the signature is valid with it, which proves it, because the signature covers the script. Witness signatures
+/// also cover the unknown amount, so they prove nothing here.
 public final class RevealedScripts {
     private RevealedScripts() {}
 
-    /**
-     * The scripts that the inputs of a transaction reveal.
-     *
-     * @param context of the block that contains the transaction
-     */
+    /// The scripts that the inputs of a transaction reveal.
+    ///
+    /// @param context of the block that contains the transaction
     public static ImmutableMap<OutPoint, Script> of(Transaction transaction, ChainContext context, long time) {
         ImmutableSet<ScriptRule> rules = ScriptRule.inForce(context.network(), context.height(), time);
         Spending spending = new Spending(transaction, ImmutableList.of(), rules);

@@ -11,7 +11,7 @@ import dsim.algorithms.bitcoin.script.Scripts;
 import java.util.Optional;
 import java.util.Set;
 
-/** The cost of signature checks, which is limited per block: 1 in a witness, 4 elsewhere (BIP 141). */
+/// The cost of signature checks, which is limited per block: 1 in a witness, 4 elsewhere (BIP 141).
 final class SigopCost {
 
     static final int MAX = 80_000;
@@ -20,7 +20,7 @@ final class SigopCost {
 
     private SigopCost() {}
 
-    /** The number of signature checks in the scripts of a transaction, without the checks in spent outputs. */
+    /// The number of signature checks in the scripts of a transaction, without the checks in spent outputs.
     static int inScripts(Transaction transaction) {
         int count = 0;
         for (TxIn input : transaction.inputs()) {
@@ -32,7 +32,7 @@ final class SigopCost {
         return count;
     }
 
-    /** The additional cost of an input: scripts that are paid by their hash, and witnesses. */
+    /// The additional cost of an input: scripts that are paid by their hash, and witnesses.
     static int ofSpending(TxIn input, Script spent, Set<ScriptRule> rules) {
         int cost = 0;
         Optional<Script> inner =

@@ -6,17 +6,17 @@ import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.Transaction;
 import java.time.Instant;
 
-/** The consensus rules that {@link Validation} never checks. */
+/// The consensus rules that [Validation] never checks.
 public final class UncheckedRules {
 
     private static final long LOCK_DISABLED = 1L << 31;
 
-    /** A report does not depend on the clock. Up to this time, a block is not in the future for anybody. */
+    /// A report does not depend on the clock. Up to this time, a block is not in the future for anybody.
     private static final Instant PAST = Instant.parse("2026-12-25T00:00:00Z");
 
     private UncheckedRules() {}
 
-    /** The names of those that a block could violate. */
+    /// The names of those that a block could violate.
     public static ImmutableList<String> of(Block block, ChainContext context) {
         ImmutableList.Builder<String> rules = ImmutableList.builder();
         boolean mayLock = context.height().isEmpty()

@@ -15,18 +15,16 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * The results of all consensus rules for a block. Nodes stop at the first violation; here all rules are checked.
- *
- * <p>The rules are checked in the same order as in Bitcoin Core, with two exceptions: Core checks the witness
- * commitment of a received block before its proof of work, and the length of scripts before the spent outputs. Not
- * checked: whether the time is in the future, relative lock times (BIP 68), and script paths of taproot (BIP 342).
- *
- * @param findings in the order of {@link Rule}
- */
+/// The results of all consensus rules for a block. Nodes stop at the first violation; here all rules are checked.
+///
+/// The rules are checked in the same order as in Bitcoin Core, with two exceptions: Core checks the witness commitment
+/// of a received block before its proof of work, and the length of scripts before the spent outputs. Not checked:
+/// whether the time is in the future, relative lock times (BIP 68), and script paths of taproot (BIP 342).
+///
+/// @param findings in the order of [Rule]
 public record Validation(ImmutableList<Finding> findings) {
 
-    /** The first bytes of an output with a witness commitment. */
+    /// The first bytes of an output with a witness commitment.
     private static final ByteString COMMITMENT = ByteString.ofHex("6a24aa21a9ed");
 
     public static Validation of(Block block, ChainContext context) {
@@ -42,7 +40,7 @@ public record Validation(ImmutableList<Finding> findings) {
                 .build());
     }
 
-    /** All violations, in the order in which a node finds them. */
+    /// All violations, in the order in which a node finds them.
     public ImmutableList<Reason> reasons() {
         return findings.stream()
                 .flatMap(finding -> finding.reasons().stream())
@@ -178,20 +176,16 @@ public record Validation(ImmutableList<Finding> findings) {
                 "the coinbase contains the commitment " + promised.bytes());
     }
 
-    /**
-     * Computes a witness commitment.
-     *
-     * @param root of the tree of transaction hashes with witnesses
-     * @param nonce the witness of the coinbase
-     */
+    /// Computes a witness commitment.
+    ///
+    /// @param root of the tree of transaction hashes with witnesses
+    /// @param nonce the witness of the coinbase
     public static Hash256 commitmentOf(Hash256 root, ByteString nonce) {
         return Hash256.ofContent(new ChainWriter().putHash(root).putBytes(nonce).toByteArray());
     }
 
-    /**
-     * The index of the coinbase output with the witness commitment: the last one that has the form; -1 if there is
-     * none.
-     */
+    /// The index of the coinbase output with the witness commitment: the last one that has the form; -1 if there is
+    /// none.
     public static int commitmentIndex(Block block) {
         if (block.transactions().isEmpty()
                 || block.transactions().getFirst().inputs().isEmpty()) {

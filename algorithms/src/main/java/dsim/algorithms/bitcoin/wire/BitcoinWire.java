@@ -17,26 +17,23 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/**
- * The transport of a Bitcoin network. A frame consists of the network's magic (4 bytes), the command (12 bytes of
- * ASCII), the size of the payload (4), a checksum (4: the start of the payload's double SHA-256) and the payload.
- *
- * <p>Invalid bytes become an {@link InvalidFrame}, and the connection stays open: the actor decides. After a wrong
- * checksum or a malformed payload, decoding continues with the next frame; after other errors, all available bytes are
- * skipped.
- */
+/// The transport of a Bitcoin network. A frame consists of the network's magic (4 bytes), the command (12 bytes of
+/// ASCII), the size of the payload (4), a checksum (4: the start of the payload's double SHA-256) and the payload.
+///
+/// Invalid bytes become an [InvalidFrame], and the connection stays open: the actor decides. After a wrong checksum or
+/// a malformed payload, decoding continues with the next frame; after other errors, all available bytes are skipped.
 public record BitcoinWire(BitcoinNetwork network) implements Transport<BitcoinMessage> {
 
     public static final int PAYLOAD_MAX = 4_000_000;
 
-    /** Size of a frame without its payload, in bytes. */
+    /// Size of a frame without its payload, in bytes.
     public static final int HEAD_SIZE = 24;
 
     private static final int EVIDENCE_MAX = 64;
 
     private static final int MAGIC_SIZE = Integer.BYTES;
 
-    /** Payloads arrive in parts of this size, of which the actor is informed. */
+    /// Payloads arrive in parts of this size, of which the actor is informed.
     private static final int PART = 16 << 10;
 
     @Override
@@ -49,7 +46,7 @@ public record BitcoinWire(BitcoinNetwork network) implements Transport<BitcoinMe
         return HEAD_SIZE + PAYLOAD_MAX;
     }
 
-    /** Computed without the checksum, since simulated networks ask for the size of every message. */
+    /// Computed without the checksum, since simulated networks ask for the size of every message.
     @Override
     public int size(Address self, BitcoinMessage message) {
         return message instanceof InvalidFrame invalid
@@ -69,7 +66,7 @@ public record BitcoinWire(BitcoinNetwork network) implements Transport<BitcoinMe
         out.putBytes(payload);
     }
 
-    /** The parts of a large frame that have arrived. */
+    /// The parts of a large frame that have arrived.
     private static final class PartialFrame {
 
         private final byte[] head = new byte[HEAD_SIZE];
@@ -214,7 +211,7 @@ public record BitcoinWire(BitcoinNetwork network) implements Transport<BitcoinMe
             return ByteString.of(first);
         }
 
-        /** Skips all available bytes and returns the first ones. */
+        /// Skips all available bytes and returns the first ones.
         private static ByteString takeAll(ByteBuffer in) {
             ByteString first = firstOf(in);
             in.position(in.limit());

@@ -34,13 +34,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/**
- * Encodes and decodes payloads. Tolerates harmless deviations, as real nodes do: extra bytes after small messages,
- * missing fields of old versions, and pings without a nonce. Blocks must have their exact size.
- */
+/// Encodes and decodes payloads. Tolerates harmless deviations, as real nodes do: extra bytes after small messages,
+/// missing fields of old versions, and pings without a nonce. Blocks must have their exact size.
 final class Payload {
 
-    /** Size of a command, padded with zeros. */
+    /// Size of a command, padded with zeros.
     static final int COMMAND_SIZE = 12;
 
     private static final int LOCATOR_MAX = 101;
@@ -48,9 +46,7 @@ final class Payload {
     private static final int USER_AGENT_MAX = 256;
     private static final int ADDRESSES_MAX = 1000;
 
-    /**
-     * The longest list of each message for which nodes disconnect. Source: {@code net_processing.cpp} of Bitcoin Core.
-     */
+    /// The longest list of each message for which nodes disconnect. Source: `net_processing.cpp` of Bitcoin Core.
     private static final ImmutableMap<String, Integer> LIST_LIMITS = ImmutableMap.of(
             "getheaders", LOCATOR_MAX,
             "getblocks", LOCATOR_MAX,
@@ -60,7 +56,7 @@ final class Payload {
             "addr", ADDRESSES_MAX,
             "addrv2", ADDRESSES_MAX);
 
-    /** How the messages of a type are encoded. */
+    /// How the messages of a type are encoded.
     private record Form<M extends BitcoinMessage>(
             String command, Class<M> type, BiConsumer<M, ChainWriter> write, ChainReader.Element<M> read) {
 
@@ -131,7 +127,7 @@ final class Payload {
         return out.toByteArray();
     }
 
-    /** Says how the list in a payload exceeds its limit, if it does. */
+    /// Says how the list in a payload exceeds its limit, if it does.
     static Optional<String> excess(String command, byte[] payload) throws MalformedMessageException {
         Integer limit = LIST_LIMITS.get(command);
         if (limit == null || payload.length <= limit) {
@@ -165,7 +161,7 @@ final class Payload {
                 .putByte(version.relay() ? 1 : 0);
     }
 
-    /** Old versions omit the last fields. */
+    /// Old versions omit the last fields.
     private static Version readVersion(ChainReader in) throws MalformedMessageException {
         int protocol = in.takeInt();
         long services = in.takeLong();
@@ -230,7 +226,7 @@ final class Payload {
         return items;
     }
 
-    /** Each header is followed by the number of its transactions, which is always 0. */
+    /// Each header is followed by the number of its transactions, which is always 0.
     private static void writeHeader(BlockHeader header, ChainWriter out) {
         header.write(out);
         out.putByte(0);
@@ -242,16 +238,14 @@ final class Payload {
         return header;
     }
 
-    /** The first four bytes of the double SHA-256, in big-endian order. */
+    /// The first four bytes of the double SHA-256, in big-endian order.
     static int checksum(byte[] payload) {
         return Ints.fromByteArray(Hash256.ofContent(payload).bytes().toByteArray());
     }
 
-    /**
-     * An encoded command.
-     *
-     * @throws IllegalArgumentException if it has more than 12 characters
-     */
+    /// An encoded command.
+    ///
+    /// @throws IllegalArgumentException if it has more than 12 characters
     static ByteString commandBytes(String command) {
         if (command.length() > COMMAND_SIZE) {
             throw new IllegalArgumentException(
@@ -260,7 +254,7 @@ final class Payload {
         return ByteString.of(Arrays.copyOf(command.getBytes(StandardCharsets.ISO_8859_1), COMMAND_SIZE));
     }
 
-    /** A decoded command without padding. Other characters than ASCII are kept, so that the command stays distinct. */
+    /// A decoded command without padding. Other characters than ASCII are kept, so that the command stays distinct.
     static String commandOf(byte[] name) {
         return CharMatcher.is('\0').trimTrailingFrom(new String(name, StandardCharsets.ISO_8859_1));
     }

@@ -9,14 +9,10 @@ import dsim.document.Numbers;
 import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 
-/**
- * The mean path length (Stoica et al. 2003), for runs whose lookups all met a complete ring with hashed identifiers.
- */
+/// The mean path length (Stoica et al. 2003), for runs whose lookups all met a complete ring with hashed identifiers.
 public final class ChordTheory implements StateSink {
-    /**
-     * The formula is asymptotic: the ring must be so many times as large as a successor list, the identifier space as
-     * the ring.
-     */
+    /// The formula is asymptotic: the ring must be so many times as large as a successor list, the identifier space as
+    /// the ring.
     private static final int MUCH_LARGER = 4;
 
     private static final int MEMBERS_MIN = 32;
@@ -58,7 +54,7 @@ public final class ChordTheory implements StateSink {
                 + " members, the owner counted");
     }
 
-    /** Classroom nodes have no virtual members. */
+    /// Classroom nodes have no virtual members.
     private static boolean isLike(ChordConfig group, ChordConfig first) {
         return group.begin() == ChordConfig.Beginning.COMPLETE
                 && group.placement().ids().isEmpty()

@@ -10,7 +10,7 @@ import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The query or the table of a client is one request, which is done when all its keys are. */
+/// The query or the table of a client is one request, which is done when all its keys are.
 public final class ClientTasks implements RequestTracker {
     private final Map<Address, ClientRequest> latest = new HashMap<>();
 

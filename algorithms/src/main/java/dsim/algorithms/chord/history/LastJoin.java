@@ -16,22 +16,20 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/**
- * Says which fingers the last join has changed. A newcomer takes over the identifiers after the member that precedes it
- * when it joins. A finger that starts there is recorded as soon as it points at the newcomer, so later failures neither
- * add nor remove a change.
- */
+/// Says which fingers the last join has changed. A newcomer takes over the identifiers after the member that precedes
+/// it when it joins. A finger that starts there is recorded as soon as it points at the newcomer, so later failures
+/// neither add nor remove a change.
 public final class LastJoin implements StateSink {
     private static final int NAMES_MAX = 5;
 
-    /** The first join of a member, with the fingers of earlier members that have changed so far. */
+    /// The first join of a member, with the fingers of earlier members that have changed so far.
     private record Join(int number, Peer before, Peer newcomer, Map<Peer, FingerSpan> changes) {}
 
     private final IdSpace space;
     private final RingView ring;
     private final SequencedMap<Peer, Join> joins = new LinkedHashMap<>();
 
-    /** The ring must receive each event before this object does. */
+    /// The ring must receive each event before this object does.
     public LastJoin(IdSpace space, RingView ring) {
         this.space = space;
         this.ring = ring;
@@ -70,7 +68,7 @@ public final class LastJoin implements StateSink {
         }
     }
 
-    /** Empty if no join has changed a finger. */
+    /// Empty if no join has changed a finger.
     public String inWords(Function<Peer, String> name) {
         for (Join join : joins.sequencedValues().reversed()) {
             List<String> changes = new ArrayList<>();

@@ -7,7 +7,7 @@ import dsim.check.Metric;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 
-/** {@code chord.maintenance}: messages that repair the ring, for each live node and second. */
+/// `chord.maintenance`: messages that repair the ring, for each live node and second.
 public final class Maintenance implements Metric {
 
     private long messages;

@@ -15,10 +15,10 @@ import dsim.trace.TraceEvent;
 import java.util.List;
 import java.util.Optional;
 
-/** A request to a node is done when the owner of its key has answered. */
+/// A request to a node is done when the owner of its key has answered.
 public final class NodeRequests implements RequestTracker {
 
-    /** The parts of a request that its answer repeats, so that the two can be matched. */
+    /// The parts of a request that its answer repeats, so that the two can be matched.
     private record Question(Address node, String request, String key) {}
 
     private static final Performed NO_ANSWER =
@@ -49,10 +49,8 @@ public final class NodeRequests implements RequestTracker {
         }
     }
 
-    /**
-     * Marks the latest of several equal requests as answered, because the earlier requests may have met a node that was
-     * away.
-     */
+    /// Marks the latest of several equal requests as answered, because the earlier requests may have met a node that
+    /// was away.
     private static void answer(List<ClientRequest> equal, Performed answer, Requests requests) {
         if (equal.isEmpty()) {
             return;

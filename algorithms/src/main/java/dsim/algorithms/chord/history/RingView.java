@@ -25,15 +25,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * All live members with their pointers and entries, as an observer sees them who knows every node. It receives each
- * event before its readers do.
- */
+/// All live members with their pointers and entries, as an observer sees them who knows every node. It receives each
+/// event before its readers do.
 public final class RingView implements StateSink {
 
     private final TreeMap<BigInteger, Linked> members = new TreeMap<>();
 
-    /** For each member, the identifiers that it holds, each as often as it has keys. */
+    /// For each member, the identifiers that it holds, each as often as it has keys.
     private final Map<BigInteger, Multiset<BigInteger>> entries = new HashMap<>();
 
     private final Set<Address> nodes = new HashSet<>();
@@ -85,7 +83,7 @@ public final class RingView implements StateSink {
         changes++;
     }
 
-    /** Grows with every change. */
+    /// Grows with every change.
     long changes() {
         return changes;
     }
@@ -94,12 +92,12 @@ public final class RingView implements StateSink {
         return Collections.unmodifiableCollection(members.values());
     }
 
-    /** The running nodes that have tried to join in vain, each with its reason. */
+    /// The running nodes that have tried to join in vain, each with its reason.
     public Map<Address, String> outside() {
         return outside;
     }
 
-    /** The event in which a member last reported its pointers. */
+    /// The event in which a member last reported its pointers.
     Optional<TraceEvent> lastLinks(Peer member) {
         return Optional.ofNullable(lastLinks.get(member));
     }
@@ -108,33 +106,31 @@ public final class RingView implements StateSink {
         return members.containsKey(id);
     }
 
-    /**
-     * Whether a member belongs to this run. In a live ring, others run in other processes, and nothing is known of
-     * them.
-     */
+    /// Whether a member belongs to this run. In a live ring, others run in other processes, and nothing is known of
+    /// them.
     public boolean isObserved(Peer peer) {
         return nodes.contains(peer.address());
     }
 
-    /** The identifiers of the entries that a member holds. */
+    /// The identifiers of the entries that a member holds.
     Set<BigInteger> entriesOf(BigInteger member) {
         return Collections.unmodifiableSet(heldBy(member).elementSet());
     }
 
-    /** The first live member at or behind an identifier, which owns it. */
+    /// The first live member at or behind an identifier, which owns it.
     public Optional<Peer> owner(BigInteger id) {
         Map.Entry<BigInteger, Linked> next = members.ceilingEntry(id);
         return Optional.ofNullable(next == null ? members.firstEntry() : next)
                 .map(entry -> entry.getValue().self());
     }
 
-    /** The live member before a live member, whatever their pointers say. */
+    /// The live member before a live member, whatever their pointers say.
     Peer before(Peer member) {
         Map.Entry<BigInteger, Linked> lower = members.lowerEntry(member.id());
         return (lower == null ? members.lastEntry() : lower).getValue().self();
     }
 
-    /** The first successor of a member that is alive. */
+    /// The first successor of a member that is alive.
     Optional<Linked> next(Linked member) {
         return member.successors().stream()
                 .map(peer -> members.get(peer.id()))
@@ -142,7 +138,7 @@ public final class RingView implements StateSink {
                 .findFirst();
     }
 
-    /** {@code chord.keys}: how many entries each live member owns; the mean, and beside it quantiles. */
+    /// `chord.keys`: how many entries each live member owns; the mean, and beside it quantiles.
     public Measurement load() {
         Map<BigInteger, Integer> load = new HashMap<>();
         members.keySet().forEach(member -> load.put(member, 0));

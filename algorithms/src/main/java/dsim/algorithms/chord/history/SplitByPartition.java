@@ -8,10 +8,8 @@ import dsim.trace.MessageSink;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/**
- * The condition {@code split-by-partition}: there are several rings, although the ring was whole when the first
- * partition began.
- */
+/// The condition `split-by-partition`: there are several rings, although the ring was whole when the first partition
+/// began.
 public final class SplitByPartition implements Condition, MessageSink {
 
     private final RingCheck separate;

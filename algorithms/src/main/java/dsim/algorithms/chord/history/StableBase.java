@@ -10,10 +10,8 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * {@code stable-base}: since the ring first had r + 1 members, r + 1 of them have stayed. The corrected protocol is
- * proved under this condition.
- */
+/// `stable-base`: since the ring first had r + 1 members, r + 1 of them have stayed. The corrected protocol is proved
+/// under this condition.
 public final class StableBase implements Condition, StateSink {
 
     private final int size;
@@ -22,11 +20,9 @@ public final class StableBase implements Condition, StateSink {
     private long seenChanges;
     private long completeAtNanos = Long.MAX_VALUE;
 
-    /**
-     * A condition.
-     *
-     * @param successors the length r of the successor lists
-     */
+    /// A condition.
+    ///
+    /// @param successors the length r of the successor lists
     public StableBase(RingView ring, int successors) {
         this.ring = ring;
         this.size = successors + 1;

@@ -12,25 +12,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The rows of a CSV file (RFC 4180) by their keys. With four or more columns, the key is the first cell followed
- * directly by the fourth, as the course prescribes. With two or three columns, it is the first cell. Of rows with the
- * same key the last one counts.
- *
- * @param text the file, so that two tables are equal if they say the same
- * @param rows the other columns of each row by their names, by key
- */
+/// The rows of a CSV file (RFC 4180) by their keys. With four or more columns, the key is the first cell followed
+/// directly by the fourth, as the course prescribes. With two or three columns, it is the first cell. Of rows with the
+/// same key the last one counts.
+///
+/// @param text the file, so that two tables are equal if they say the same
+/// @param rows the other columns of each row by their names, by key
 public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, String>> rows) {
 
     private static final int FIRST = 0;
     static final int FOURTH = 3;
     static final String TOO_NARROW = "expected columns for a key and a value: begin with the line 'key,value'";
 
-    /**
-     * Converts a user's table to the text that {@link #parse} reads.
-     *
-     * @throws IllegalArgumentException with the line if a row is not well formed
-     */
+    /// Converts a user's table to the text that [#parse] reads.
+    ///
+    /// @throws IllegalArgumentException with the line if a row is not well formed
     public static CleanTable clean(String text) {
         CleanTable table = KeyValueRows.clean(text).orElseGet(() -> KeyedRows.clean(text));
         if (parse(table.text()).rows().isEmpty()) {
@@ -39,11 +35,9 @@ public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, St
         return table;
     }
 
-    /**
-     * Reads a table with a line of column names.
-     *
-     * @throws IllegalArgumentException with the line if a row is not well formed
-     */
+    /// Reads a table with a line of column names.
+    ///
+    /// @throws IllegalArgumentException with the line if a row is not well formed
     public static CsvTable parse(String text) {
         return new CsvTable(text, rows(ImmutableList.copyOf(TableRows.verbatim(text, Separator.COMMA))));
     }
@@ -71,7 +65,7 @@ public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, St
         return ImmutableMap.copyOf(rows);
     }
 
-    /** How many rows there are; the text may be long. */
+    /// How many rows there are; the text may be long.
     @Override
     public String toString() {
         return rows.size() + " rows";

@@ -21,25 +21,23 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Brings a user's table into the form of a {@link CsvTable}, if a single column contains the keys. */
+/// Brings a user's table into the form of a [CsvTable], if a single column contains the keys.
 final class KeyValueRows {
 
     private static final String ADVICE = "begin with the line 'key,value', and write a comma after each key";
 
-    /** A line such as {@code oak: tree}, {@code oak=tree} or {@code oak -> tree}. */
+    /// A line such as `oak: tree`, `oak=tree` or `oak -> tree`.
     private static final Pattern TYPED_PAIR = Pattern.compile("[^\\t,;|\"]+?(?::\\s| (?:=|=>|->|→) )|\\w+=\\w");
 
-    /** A separator as programs write it. It shows that the colon in {@code Alien: Covenant,2017} belongs to the key. */
+    /// A separator as programs write it. It shows that the colon in `Alien: Covenant,2017` belongs to the key.
     private static final Pattern EXPORTED_SEPARATOR = Pattern.compile("[^:\\s][\\t,;|]\\S|\\w {2,}\\w");
 
-    /** A tab between two cells, unlike a tab that indents a line, ends it, or pads another separator. */
+    /// A tab between two cells, unlike a tab that indents a line, ends it, or pads another separator.
     private static final Pattern SEPARATING_TAB = Pattern.compile("[^\\s,;|] *\\t[ \\t]*[^\\s,;|]");
 
     private KeyValueRows() {}
 
-    /**
-     * The clean table; empty if the text has only one column, or more than three of which none is named {@code key}.
-     */
+    /// The clean table; empty if the text has only one column, or more than three of which none is named `key`.
     static Optional<CleanTable> clean(String text) {
         String lines = text.replaceAll("\r\n?", "\n");
         Separator separator = Stream.of(
@@ -66,7 +64,7 @@ final class KeyValueRows {
                 : Optional.empty();
     }
 
-    /** The mark between such a key and its value would become a part of one of them. */
+    /// The mark between such a key and its value would become a part of one of them.
     private static void refuseTypedPairs(String text) {
         List<String> lines = text.lines().toList();
         List<String> entries = lines.stream()
@@ -94,9 +92,7 @@ final class KeyValueRows {
         return content(TableRows.sample(text, separator));
     }
 
-    /**
-     * The rows without comments and the rules and fences of Markdown. A row with a key and a value is never a comment.
-     */
+    /// The rows without comments and the rules and fences of Markdown. A row with a key and a value is never a comment.
     private static List<TableRow> content(Iterable<TableRow> rows) {
         return ImmutableList.copyOf(rows).stream()
                 .filter(row -> row.count(cell -> cell.matches(":?---+:?")) < row.filled())
@@ -104,10 +100,8 @@ final class KeyValueRows {
                 .toList();
     }
 
-    /**
-     * The position of the row that names the columns, or -1. Only titles may stand above it, unless it names both
-     * columns.
-     */
+    /// The position of the row that names the columns, or -1. Only titles may stand above it, unless it names both
+    /// columns.
     private static int header(List<TableRow> rows) {
         int first = Iterables.indexOf(rows, row -> row.filled() > 1);
         return first >= 0
@@ -140,7 +134,7 @@ final class KeyValueRows {
                         .allMatch(row -> row.cells().size() > 1 && row.cells().size() <= CsvTable.FOURTH);
     }
 
-    /** The named columns, with the column of the keys first. */
+    /// The named columns, with the column of the keys first.
     private static List<Integer> columns(List<String> names) {
         Comparator<String> keysFirst = Comparator.comparing(
                         (String name) -> !Cells.key(name).matches("keys?"))
@@ -153,7 +147,7 @@ final class KeyValueRows {
                 .toList();
     }
 
-    /** If the first line has none of the usual names, it is stored like the other lines, so that no entry is lost. */
+    /// If the first line has none of the usual names, it is stored like the other lines, so that no entry is lost.
     private static CleanTable written(List<TableRow> all, boolean isSeparatorCertain) {
         int header = header(all);
         List<String> names = header >= 0
@@ -195,7 +189,7 @@ final class KeyValueRows {
                         + (header > 0 ? "; " + Numbers.counted(header, "line") + " above the table skipped" : ""));
     }
 
-    /** A {@link CsvTable} appends the fourth cell to the key, so a wide row gets an empty cell there. */
+    /// A [CsvTable] appends the fourth cell to the key, so a wide row gets an empty cell there.
     private static String line(List<String> cells) {
         List<String> all = new ArrayList<>(cells);
         if (all.size() > CsvTable.FOURTH) {

@@ -26,10 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/**
- * Brings a user's table into the form of a {@link CsvTable}. Cells are text: in a row with a key, none is a comment, a
- * total or a missing value.
- */
+/// Brings a user's table into the form of a [CsvTable]. Cells are text: in a row with a key, none is a comment, a total
+/// or a missing value.
 final class KeyedRows {
 
     private static final TableKind KIND =
@@ -86,7 +84,7 @@ final class KeyedRows {
         return written(names, columns, rows, all.size() - rows.size());
     }
 
-    /** The number of rows above the header, or above the data. */
+    /// The number of rows above the header, or above the data.
     private static int titles(List<TableRow> all, int width, Separator separator) {
         int full = Iterables.indexOf(
                 all,
@@ -155,7 +153,7 @@ final class KeyedRows {
                         && !row.cell(0).isEmpty());
     }
 
-    /** The columns without an unnamed index and empty margins, with the key's columns as the first and the fourth. */
+    /// The columns without an unnamed index and empty margins, with the key's columns as the first and the fourth.
     private static List<Integer> columns(List<String> names, List<TableRow> rows, boolean hasHeader) {
         List<Integer> columns =
                 new ArrayList<>(IntStream.range(0, names.size()).boxed().toList());
@@ -177,7 +175,7 @@ final class KeyedRows {
         return columns;
     }
 
-    /** Names under which no cell replaces another. */
+    /// Names under which no cell replaces another.
     static List<String> distinct(List<String> names) {
         Set<String> seen = new LinkedHashSet<>();
         List<String> distinct = new ArrayList<>();

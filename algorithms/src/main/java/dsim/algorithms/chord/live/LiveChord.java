@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Ends a client's run with its answers, or with the reason why there are none. */
+/// Ends a client's run with its answers, or with the reason why there are none.
 public final class LiveChord implements AdvisingObserver {
 
     private static final int KEYS_SHOWN = 3;
@@ -97,7 +97,7 @@ public final class LiveChord implements AdvisingObserver {
                         .orElse(progress.failed() + " of " + progress.keys() + " keys failed: no owner answers"));
     }
 
-    /** A key without a value is a failure, so that scripts notice it. */
+    /// A key without a value is a failure, so that scripts notice it.
     @Override
     public Optional<Document> report(ProgressListener listener) {
         if (progress.answered() < progress.keys()) {
@@ -134,10 +134,8 @@ public final class LiveChord implements AdvisingObserver {
                 .orElseGet(Answer::of);
     }
 
-    /**
-     * The answer of a node does not say how many bits its ring uses, but a long identifier of the owner shows that it
-     * uses the default.
-     */
+    /// The answer of a node does not say how many bits its ring uses, but a long identifier of the owner shows that it
+    /// uses the default.
     private String identifier(Answered answered) {
         boolean knowsBits = format.bits().isPresent()
                 || format.isOfCourse()

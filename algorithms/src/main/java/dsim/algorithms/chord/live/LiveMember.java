@@ -20,9 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Ends the run of a node that no other node can reach. A node that is to join a ring has failed until it has joined.
- */
+/// Ends the run of a node that no other node can reach. A node that is to join a ring has failed until it has joined.
 public final class LiveMember implements AdvisingObserver {
 
     private final ChordConfig config;

@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** The requests of a node that wait for an answer. */
+/// The requests of a node that wait for an answer.
 final class Calls {
 
-    /** The members of this node. */
+    /// The members of this node.
     interface OwnMembers {
 
-        /** Carries out a request between members of the same node, which needs no network. */
+        /// Carries out a request between members of the same node, which needs no network.
         void perform(Envelope request, Consumer<Body> onAnswer, Runnable onSilence);
     }
 
-    /** The receiver of entries answers when others have copies, of which some may be dead. */
+    /// The receiver of entries answers when others have copies, of which some may be dead.
     private static final int COPIES_PATIENCE = 4;
 
     private record Call(Address to, Consumer<Body> onAnswer, Runnable onSilence) {}
@@ -36,12 +36,12 @@ final class Calls {
     private final OwnMembers ownMembers;
     private final Map<Long, Call> waiting = new HashMap<>();
 
-    /** The request that each node is carrying out, and those that wait for its end. */
+    /// The request that each node is carrying out, and those that wait for its end.
     private final Map<Address, Queue<Envelope>> queues = new HashMap<>();
 
     private long latest;
 
-    /** With {@code isConnectionPerCall}, each request gets a connection of its own. */
+    /// With `isConnectionPerCall`, each request gets a connection of its own.
     Calls(
             Context<ChordMessage, Timer> context,
             Duration answerWithin,
@@ -54,17 +54,15 @@ final class Calls {
         this.ownMembers = ownMembers;
     }
 
-    /** The requests of a client, which has no members. */
+    /// The requests of a client, which has no members.
     static Calls ofClient(Context<ChordMessage, Timer> context, Duration answerWithin, boolean isConnectionPerCall) {
         return new Calls(context, answerWithin, isConnectionPerCall, (_, _, onSilence) -> onSilence.run());
     }
 
-    /**
-     * Sends a request.
-     *
-     * @param onAnswer is called with the answer
-     * @param onSilence is called if there is none in time, or the connection ends
-     */
+    /// Sends a request.
+    ///
+    /// @param onAnswer is called with the answer
+    /// @param onSilence is called if there is none in time, or the connection ends
     void ask(Peer from, Peer to, Body question, Consumer<Body> onAnswer, Runnable onSilence) {
         if (to.address().equals(context.self())) {
             ownMembers.perform(new Envelope(to.id(), from, 0, question), onAnswer, onSilence);
@@ -91,7 +89,7 @@ final class Calls {
         context.send(to, request);
     }
 
-    /** Waits for an answer to a request that is sent otherwise, and returns its number. */
+    /// Waits for an answer to a request that is sent otherwise, and returns its number.
     long await(Address to, Duration patience, Consumer<Body> onAnswer, Runnable onSilence) {
         long number = ++latest;
         waiting.put(number, new Call(to, onAnswer, onSilence));
@@ -99,7 +97,7 @@ final class Calls {
         return number;
     }
 
-    /** Runs a task after the time for which a request waits, unless {@link #clear} comes first. */
+    /// Runs a task after the time for which a request waits, unless [#clear] comes first.
     void afterTimeout(Runnable task) {
         await(context.self(), answerWithin, _ -> {}, task);
     }
@@ -116,7 +114,7 @@ final class Calls {
         }
     }
 
-    /** Sends a message that needs no answer. */
+    /// Sends a message that needs no answer.
     void send(Peer from, Peer to, Body message) {
         Envelope envelope = new Envelope(to.id(), from, 0, message);
         if (to.address().equals(context.self())) {
@@ -126,7 +124,7 @@ final class Calls {
         context.send(to.address(), envelope);
     }
 
-    /** Takes an answer to the request that it belongs to; a late one is ignored. */
+    /// Takes an answer to the request that it belongs to; a late one is ignored.
     void onAnswer(Envelope answer) {
         end(-answer.call()).ifPresent(call -> call.onAnswer().accept(answer.body()));
     }
@@ -157,7 +155,7 @@ final class Calls {
         }
     }
 
-    /** The peer at an address has disconnected: requests to it remain unanswered. */
+    /// The peer at an address has disconnected: requests to it remain unanswered.
     void onDisconnect(Address peer) {
         List<Long> lost = isConnectionPerCall
                 ? queues.getOrDefault(peer, new ArrayDeque<>()).stream()

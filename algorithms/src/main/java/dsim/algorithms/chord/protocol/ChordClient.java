@@ -31,7 +31,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Sends requests to a Chord node, some at a time, and counts the answers. */
+/// Sends requests to a Chord node, some at a time, and counts the answers.
 public final class ChordClient implements Actor<ChordMessage, Timer> {
 
     public record StoreConfig(
@@ -61,7 +61,7 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
             }
         }
 
-        /** The named cells of each entry, by key. */
+        /// The named cells of each entry, by key.
         public ImmutableMap<String, ImmutableMap<String, String>> rows() {
             return table.map(CsvTable::rows)
                     .orElseGet(() -> ImmutableMap.of(key.orElseThrow(), ImmutableMap.of("value", value.orElseThrow())));
@@ -83,7 +83,7 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
 
             WireFormat format) {
 
-        /** Published nodes cannot remove. */
+        /// Published nodes cannot remove.
         public QueryConfig {
             if (remove && format.isOfCourse()) {
                 throw new IllegalArgumentException("published nodes of the course have no request to remove a value");
@@ -93,7 +93,7 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
 
     private static final int AT_ONCE = 16;
 
-    /** A member that joins or fails can make a request fail; it can be repeated without harm. */
+    /// A member that joins or fails can make a request fail; it can be repeated without harm.
     private static final int ATTEMPTS = 10;
 
     private static final Duration PAUSE = Duration.ofMillis(300);
@@ -171,7 +171,7 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
         }
     }
 
-    /** Published nodes find owners, and leave the rest to the client. */
+    /// Published nodes find owners, and leave the rest to the client.
     private void search(BigInteger id, Consumer<LookupResult> onResult) {
         calls.ask(
                 self,

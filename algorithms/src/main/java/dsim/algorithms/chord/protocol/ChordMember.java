@@ -35,14 +35,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * One member of the ring: its neighbours, fingers and entries.
- *
- * <p>Sources: I. Stoica et al., <i>Chord</i>, SIGCOMM 2001 and IEEE/ACM Trans. Networking 11(1), 2003. With
- * {@link Rules#CORRECTED}: P. Zave, <i>Reasoning about identifier spaces: How to make Chord correct</i>, IEEE Trans.
- * Software Engineering 43(12), 2017. Departures: a lookup ends when the owner has answered; a member that has lost all
- * others asks them again.
- */
+/// One member of the ring: its neighbours, fingers and entries.
+///
+/// Sources: I. Stoica et al., _Chord_, SIGCOMM 2001 and IEEE/ACM Trans. Networking 11(1), 2003. With [Rules#CORRECTED]:
+/// P. Zave, _Reasoning about identifier spaces: How to make Chord correct_, IEEE Trans. Software Engineering
+/// 43(12), 2017. Departures: a lookup ends when the owner has answered; a member that has lost all others asks them
+/// again.
 final class ChordMember {
 
     private static final int CANDIDATES = 8;
@@ -60,10 +58,10 @@ final class ChordMember {
     private final FingerTable fingers;
     private int nextFinger;
 
-    /** Former successors that did not answer, the latest first. */
+    /// Former successors that did not answer, the latest first.
     private final Deque<Peer> silent = new ArrayDeque<>();
 
-    /** The fingers as this member has last reported them to the checks. */
+    /// The fingers as this member has last reported them to the checks.
     private ImmutableList<Peer> emitted = ImmutableList.of();
 
     private final EntryStore entries;
@@ -84,10 +82,8 @@ final class ChordMember {
 
     // ---- lookups, in the paper's order
 
-    /**
-     * Finds the owner of an identifier. In an iterative lookup, {@link Search} asks each member on the way for its
-     * {@link #closest}.
-     */
+    /// Finds the owner of an identifier. In an iterative lookup, [Search] asks each member on the way for its
+    /// [#closest].
     void findSuccessor(BigInteger id, Consumer<LookupResult> onResult) {
         Found own = closest(id);
         if (config.lookups() == Lookups.ITERATIVE || !own.owners().isEmpty()) {
@@ -97,7 +93,7 @@ final class ChordMember {
         }
     }
 
-    /** The owner of an identifier if this member knows it, and members that are closer. */
+    /// The owner of an identifier if this member knows it, and members that are closer.
     Found closest(BigInteger id) {
         if (owns(id)) {
             return new Found(list(Iterables.concat(ImmutableList.of(self), successors)), ImmutableList.of());
@@ -107,10 +103,8 @@ final class ChordMember {
         return new Found(owners, closestPrecedingNode(id));
     }
 
-    /**
-     * The known member that most closely precedes an identifier, followed by the next best members in case it has
-     * failed.
-     */
+    /// The known member that most closely precedes an identifier, followed by the next best members in case it has
+    /// failed.
     private ImmutableList<Peer> closestPrecedingNode(BigInteger id) {
         List<Peer> closer = new ArrayList<>(fingers.preceding(id, CANDIDATES));
         for (Peer peer : successors) {
@@ -126,19 +120,19 @@ final class ChordMember {
         return entries.owns(id) || successors.getFirst().equals(self);
     }
 
-    /** Like {@link #findSuccessor}, but ignores a failed lookup. */
+    /// Like [#findSuccessor], but ignores a failed lookup.
     private void findOwner(BigInteger id, Consumer<Peer> onOwner) {
         findSuccessor(id, found -> found.owner().ifPresent(onOwner));
     }
 
     // ---- joining and stabilization, in the paper's order
 
-    /** Begins a ring of its own. */
+    /// Begins a ring of its own.
     void create() {
         link(Optional.empty(), ImmutableList.of(self));
     }
 
-    /** Joins through a member of which only the address may be known. */
+    /// Joins through a member of which only the address may be known.
     void join(Peer contact, Runnable onFailure) {
         enter(contact, () -> {
             context.emit(new NotJoined(self, "no member answered"));
@@ -161,7 +155,7 @@ final class ChordMember {
         }
     }
 
-    /** Does the periodic work of a member. */
+    /// Does the periodic work of a member.
     void repair() {
         stabilize();
         checkPredecessor();
@@ -169,7 +163,7 @@ final class ChordMember {
         entries.distribute(without(successors, self));
     }
 
-    /** Asks the successor for its predecessor, which may be a closer successor. */
+    /// Asks the successor for its predecessor, which may be a closer successor.
     private void stabilize() {
         Peer successor = successors.getFirst();
         if (successor.equals(self)) {
@@ -198,14 +192,14 @@ final class ChordMember {
         }
     }
 
-    /** Notifies the present {@code successor}, because a closer candidate has not answered. */
+    /// Notifies the present `successor`, because a closer candidate has not answered.
     private void onSilentCandidate(Peer successor) {
         if (!hasLeft()) {
             calls.send(self, successor, new Notify());
         }
     }
 
-    /** Takes a successor that has answered, followed by its successor list, and notifies it. */
+    /// Takes a successor that has answered, followed by its successor list, and notifies it.
     private void adopt(Optional<Peer> before, Peer successor, Neighbours its) {
         link(before, successorListFrom(successor, its));
         calls.send(self, successor, new Notify());
@@ -218,11 +212,9 @@ final class ChordMember {
         }
     }
 
-    /**
-     * Looks up the owner of one finger. The near fingers, which start at or before the successor, need no lookup,
-     * because the successor owns them. After each round over the other fingers, the member also checks the copies that
-     * it holds.
-     */
+    /// Looks up the owner of one finger. The near fingers, which start at or before the successor, need no lookup,
+    /// because the successor owns them. After each round over the other fingers, the member also checks the copies that
+    /// it holds.
     private void fixFingers() {
         int nearFingers = fingers.setNearFingers(successors.getFirst());
         int following = Math.max(nearFingers, nextFinger + 1);
@@ -249,7 +241,7 @@ final class ChordMember {
         });
     }
 
-    /** Forgets a predecessor that does not answer. */
+    /// Forgets a predecessor that does not answer.
     private void checkPredecessor() {
         Peer asked = predecessor.orElse(self);
         if (!asked.equals(self)) {
@@ -259,11 +251,9 @@ final class ChordMember {
 
     // ---- beginning within a complete ring, and leaving
 
-    /**
-     * Becomes a member of a ring that is complete already.
-     *
-     * @param ring all members, in the order of their identifiers
-     */
+    /// Becomes a member of a ring that is complete already.
+    ///
+    /// @param ring all members, in the order of their identifiers
     void createWithin(ImmutableList<Peer> ring) {
         int place = self.positionIn(ring);
         int size = ring.size();
@@ -276,7 +266,7 @@ final class ChordMember {
         emitFingers();
     }
 
-    /** Leaves gracefully: links the neighbours to each other and sends the entries to the successor. */
+    /// Leaves gracefully: links the neighbours to each other and sends the entries to the successor.
     void leave() {
         successors.stream().filter(peer -> !peer.equals(self)).findFirst().ifPresent(next -> {
             Entry.batches(entries.withoutCopies()).forEach(batch -> calls.send(self, next, new Store(batch)));
@@ -288,7 +278,7 @@ final class ChordMember {
         forget();
     }
 
-    /** Ends the membership and deletes all entries. */
+    /// Ends the membership and deletes all entries.
     void forget() {
         context.emit(new Left(self));
         predecessor = Optional.empty();
@@ -306,7 +296,7 @@ final class ChordMember {
 
     // ---- failures, and the upkeep of the tables
 
-    /** Whether this member has left the ring since it made a call that now times out. */
+    /// Whether this member has left the ring since it made a call that now times out.
     private boolean hasLeft() {
         return config.stayAway() && !isMember();
     }
@@ -331,10 +321,8 @@ final class ChordMember {
         calls.ask(self, peer, new GetNeighbours(), answer -> onAnswer.accept(peer, (Neighbours) answer), onSilence);
     }
 
-    /**
-     * Asks the owner of {@code id} whether this member should still hold a copy, because other members may have joined
-     * between them.
-     */
+    /// Asks the owner of `id` whether this member should still hold a copy, because other members may have joined
+    /// between them.
     private void checkCopies(BigInteger id) {
         findOwner(id, owner -> askNeighbours(owner, entries::onNeighbours, () -> {}));
     }
@@ -347,10 +335,8 @@ final class ChordMember {
         }
     }
 
-    /**
-     * Tries to enter the ring again through a former successor, because a member that is alone may only have been cut
-     * off for a while.
-     */
+    /// Tries to enter the ring again through a former successor, because a member that is alone may only have been cut
+    /// off for a while.
     private void findRing() {
         if (!silent.isEmpty()) {
             Peer former = silent.removeFirst();
@@ -359,7 +345,7 @@ final class ChordMember {
         }
     }
 
-    /** Removes a silent peer from the neighbours and the fingers. */
+    /// Removes a silent peer from the neighbours and the fingers.
     private void drop(Peer peer) {
         fingers.remove(peer);
         if (config.rules() != Rules.ORIGINAL && !silent.contains(peer)) {
@@ -372,10 +358,8 @@ final class ChordMember {
         link(predecessor.filter(before -> !before.equals(peer)), left.isEmpty() ? lastResort(peer) : left);
     }
 
-    /**
-     * Returns the successor list after the last successor has died: any other known member. The original protocol has
-     * no way back to the ring, and keeps {@code dead}.
-     */
+    /// Returns the successor list after the last successor has died: any other known member. The original protocol has
+    /// no way back to the ring, and keeps `dead`.
     private ImmutableList<Peer> lastResort(Peer dead) {
         Optional<Peer> other = Stream.concat(fingers.others().stream(), predecessor.stream())
                 .filter(peer -> !peer.equals(self) && !peer.equals(dead))
@@ -384,12 +368,12 @@ final class ChordMember {
                 .orElse(self));
     }
 
-    /** The successor, followed by its own successors. */
+    /// The successor, followed by its own successors.
     private ImmutableList<Peer> successorListFrom(Peer successor, Neighbours neighbours) {
         return list(Iterables.concat(ImmutableList.of(successor), neighbours.successors()));
     }
 
-    /** Makes a successor list of {@code peers}. The list contains no peer twice, and ends before this member. */
+    /// Makes a successor list of `peers`. The list contains no peer twice, and ends before this member.
     private ImmutableList<Peer> list(Iterable<Peer> peers) {
         List<Peer> list = new ArrayList<>();
         for (Peer peer : peers) {
@@ -464,7 +448,7 @@ final class ChordMember {
 
     // ---- requests
 
-    /** Carries out a request of another member, and calls back if it has an answer. */
+    /// Carries out a request of another member, and calls back if it has an answer.
     void onRequest(Envelope request, Consumer<Body> onAnswer) {
         Body body = request.body();
         if (body instanceof FindOwner find) {

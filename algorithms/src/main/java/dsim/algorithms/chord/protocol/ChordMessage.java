@@ -11,19 +11,17 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** Messages between Chord nodes, and from clients. */
+/// Messages between Chord nodes, and from clients.
 public sealed interface ChordMessage {
 
-    /**
-     * A request or an answer.
-     *
-     * @param to the member that receives it
-     * @param from the member that sends it
-     * @param call the number of the request; an answer has the negative number; 0: no answer is expected
-     */
+    /// A request or an answer.
+    ///
+    /// @param to the member that receives it
+    /// @param from the member that sends it
+    /// @param call the number of the request; an answer has the negative number; 0: no answer is expected
     record Envelope(BigInteger to, Peer from, long call, Body body) implements ChordMessage, Wrapper, Extended {
 
-        /** Addresses any member of a node, if only the address of the node is known. */
+        /// Addresses any member of a node, if only the address of the node is known.
         public static final BigInteger ANY = BigInteger.ONE.negate();
 
         @Override
@@ -31,7 +29,7 @@ public sealed interface ChordMessage {
             return body;
         }
 
-        /** A removal used to name only an identifier. The digest covers its key with the client's request. */
+        /// A removal used to name only an identifier. The digest covers its key with the client's request.
         @Override
         public Envelope earlierForm() {
             return new Envelope(to, from, call, withoutRemovedKeys());
@@ -55,7 +53,7 @@ public sealed interface ChordMessage {
         }
     }
 
-    /** A client's request without an awaited answer. */
+    /// A client's request without an awaited answer.
     record Request(Action action) implements ChordMessage, Wrapper {
 
         @Override
@@ -64,18 +62,16 @@ public sealed interface ChordMessage {
         }
     }
 
-    /** A client's request that the node leave the ring gracefully. */
+    /// A client's request that the node leave the ring gracefully.
     record Leave() implements ChordMessage {}
 
     sealed interface Action {
 
         record Lookup(String key) implements Action {}
 
-        /**
-         * To store values in place of the ones before.
-         *
-         * @param entries their identifiers are whole digests
-         */
+        /// To store values in place of the ones before.
+        ///
+        /// @param entries their identifiers are whole digests
         record Put(ImmutableList<Entry> entries) implements Action {}
 
         record Get(String key) implements Action {}
@@ -83,20 +79,18 @@ public sealed interface ChordMessage {
         record Remove(String key) implements Action {}
     }
 
-    /** The requests of members and clients, and their answers. */
+    /// The requests of members and clients, and their answers.
     sealed interface Body {
 
         record Perform(Action action) implements Body {}
 
-        /**
-         * Answers {@link Perform}.
-         *
-         * @param isOk whether the request was carried out
-         * @param value the value, if there is one
-         * @param owner the member that owns the key, or the last of several keys, if it was found
-         * @param path the members that were asked to find it and answered, without the owner
-         * @param timeouts how many members did not answer
-         */
+        /// Answers [Perform].
+        ///
+        /// @param isOk whether the request was carried out
+        /// @param value the value, if there is one
+        /// @param owner the member that owns the key, or the last of several keys, if it was found
+        /// @param path the members that were asked to find it and answered, without the owner
+        /// @param timeouts how many members did not answer
         record Performed(
                 boolean isOk,
                 Optional<ImmutableMap<String, String>> value,
@@ -105,39 +99,35 @@ public sealed interface ChordMessage {
                 int timeouts)
                 implements Body {}
 
-        /** Asks for members that are closer to an identifier, or for its owner. */
+        /// Asks for members that are closer to an identifier, or for its owner.
         record FindOwner(BigInteger id) implements Body, Routine {}
 
-        /**
-         * Answers {@link FindOwner}.
-         *
-         * @param owners the owner and its successors, if the owner is known
-         * @param closer members that precede the identifier, the closest first
-         */
+        /// Answers [FindOwner].
+        ///
+        /// @param owners the owner and its successors, if the owner is known
+        /// @param closer members that precede the identifier, the closest first
         record Found(ImmutableList<Peer> owners, ImmutableList<Peer> closer) implements Body, Routine {}
 
-        /**
-         * Passes a lookup on: the last member answers the first one directly.
-         *
-         * @param path the members that have passed it on, without the origin
-         */
+        /// Passes a lookup on: the last member answers the first one directly.
+        ///
+        /// @param path the members that have passed it on, without the origin
         record FindRecursively(BigInteger id, Peer origin, long originCall, ImmutableList<Peer> path)
                 implements Body, Routine {}
 
         record FoundRecursively(ImmutableList<Peer> owners, ImmutableList<Peer> path) implements Body, Routine {}
 
-        /** Asks for the neighbours of a member; also a sign that it is alive. */
+        /// Asks for the neighbours of a member; also a sign that it is alive.
         record GetNeighbours() implements Body, Routine {}
 
         record Neighbours(Optional<Peer> predecessor, ImmutableList<Peer> successors) implements Body, Routine {}
 
-        /** The sender may be the predecessor of the receiver. */
+        /// The sender may be the predecessor of the receiver.
         record Notify() implements Body, Routine {}
 
-        /** The sender leaves: its neighbours get each other. */
+        /// The sender leaves: its neighbours get each other.
         record Leaving(Optional<Peer> predecessor, ImmutableList<Peer> successors) implements Body {}
 
-        /** Stores entries that belong to the receiver, or to a member before it. */
+        /// Stores entries that belong to the receiver, or to a member before it.
         record Store(ImmutableList<Entry> entries) implements Body {}
 
         record Copy(ImmutableList<Entry> entries) implements Body {}
@@ -149,7 +139,7 @@ public sealed interface ChordMessage {
             }
         }
 
-        /** Removes one key in a ring whose identifiers are so short that keys may share them. */
+        /// Removes one key in a ring whose identifiers are so short that keys may share them.
         record DeleteKey(BigInteger id, String key) implements Body, Removal, Appended {
             @Override
             public Entry entry() {
@@ -157,40 +147,38 @@ public sealed interface ChordMessage {
             }
         }
 
-        /** Asks for any entry with an identifier. */
+        /// Asks for any entry with an identifier.
         record Fetch(BigInteger id) implements Body {}
 
-        /** Asks for one key, after {@link Fetch} has returned another key with the same identifier. */
+        /// Asks for one key, after [Fetch] has returned another key with the same identifier.
         record FetchKey(BigInteger id, String key) implements Body, Appended {}
 
         record Fetched(Optional<Entry> entry) implements Body {}
 
-        /** The request was carried out. */
+        /// The request was carried out.
         record Done() implements Body {}
 
-        /** Asks a member of a classroom ring for its successor. */
+        /// Asks a member of a classroom ring for its successor.
         record GetSuccessor() implements Body {}
 
-        /** Asks a member of a classroom ring for its predecessor. */
+        /// Asks a member of a classroom ring for its predecessor.
         record GetPredecessor() implements Body {}
 
-        /** A newcomer is the predecessor of the receiver. */
+        /// A newcomer is the predecessor of the receiver.
         record SetPredecessor(Peer newcomer) implements Body {}
 
-        /** Asks a member of a classroom ring to find the owner of an identifier. */
+        /// Asks a member of a classroom ring to find the owner of an identifier.
         record FindSuccessor(BigInteger id) implements Body {}
 
-        /** Asks a member of a classroom ring for its last finger before an identifier. */
+        /// Asks a member of a classroom ring for its last finger before an identifier.
         record GetClosestPrecedingFinger(BigInteger id) implements Body {}
 
-        /**
-         * A newcomer may be a finger of the receiver, and of the members before it.
-         *
-         * @param finger from 0
-         */
+        /// A newcomer may be a finger of the receiver, and of the members before it.
+        ///
+        /// @param finger from 0
         record UpdateFingerTable(Peer newcomer, int finger) implements Body {}
 
-        /** Answers a question for one member. */
+        /// Answers a question for one member.
         record Pointer(Peer peer) implements Body {}
     }
 }

@@ -27,25 +27,23 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/**
- * A Chord node: one member of the ring, or several virtual ones, and the requests of clients.
- *
- * <p>The node that owns a key gives each change a timestamp, and if copies differ, the newest copy wins. A removal is
- * stored like a change, so that an older copy cannot bring the value back.
- */
+/// A Chord node: one member of the ring, or several virtual ones, and the requests of clients.
+///
+/// The node that owns a key gives each change a timestamp, and if copies differ, the newest copy wins. A removal is
+/// stored like a change, so that an older copy cannot bring the value back.
 public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
 
     public sealed interface Timer {
 
         record Silence(long call) implements Timer {}
 
-        /** A member repairs its pointers. */
+        /// A member repairs its pointers.
         record Stabilise(int member) implements Timer {}
 
-        /** The node could not join and tries again. */
+        /// The node could not join and tries again.
         record JoinAgain() implements Timer {}
 
-        /** A client repeats the requests that failed. */
+        /// A client repeats the requests that failed.
         record AskAgain() implements Timer {}
 
         record RandomLookup() implements Timer {}
@@ -66,7 +64,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     private final Calls calls;
     private final RingDiscovery discovery;
 
-    /** The member that has answered the discovery. */
+    /// The member that has answered the discovery.
     private Optional<Address> discovered = Optional.empty();
 
     private ImmutableList<ChordMember> members;
@@ -122,10 +120,8 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
                 : context -> new ChordNode(config, nodes, ring, own.apply(context.self()), context);
     }
 
-    /**
-     * Returns the members that a node runs. The identifier of the first member is the hash of {@code name}, and each
-     * further member adds its number to that name.
-     */
+    /// Returns the members that a node runs. The identifier of the first member is the hash of `name`, and each further
+    /// member adds its number to that name.
     private static ImmutableList<Peer> peers(IdSpace space, ChordConfig config, Address node, String name) {
         return IntStream.range(0, config.virtual())
                 .mapToObj(k -> new Peer(space.hash(k == 0 ? name : name + "/" + k), node))
@@ -182,7 +178,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
                                 config.stabiliseEvery().high()));
     }
 
-    /** Joins through the node that is configured, or any other. */
+    /// Joins through the node that is configured, or any other.
     private void join() {
         ImmutableList<Address> others =
                 nodes.stream().filter(node -> !node.equals(context.self())).collect(ImmutableList.toImmutableList());
@@ -197,11 +193,9 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
                         new Peer(Envelope.ANY, contact), () -> context.setTimer(new Timer.JoinAgain(), JOIN_PAUSE)));
     }
 
-    /**
-     * Chooses the node through which this node joins. A newcomer asks the first node, and a node that returns asks a
-     * random node. But in a ring that begins empty, that node may be down or no member yet. So every second attempt
-     * goes through the nodes in their order, because the earliest nodes have joined first.
-     */
+    /// Chooses the node through which this node joins. A newcomer asks the first node, and a node that returns asks a
+    /// random node. But in a ring that begins empty, that node may be down or no member yet. So every second attempt
+    /// goes through the nodes in their order, because the earliest nodes have joined first.
     private Address contactAmong(ImmutableList<Address> others) {
         if (config.recover() && config.begin() == Beginning.EMPTY && sessions == 0 && failedJoins % 2 == 1) {
             return others.get(failedJoins / 2 % others.size());
@@ -211,7 +205,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
                 : context.random("contact").pick(others);
     }
 
-    /** Creates the ring with the first member of this node. The other members of the node join through that member. */
+    /// Creates the ring with the first member of this node. The other members of the node join through that member.
     private void foundRing() {
         members.getFirst().create();
         members.stream()
@@ -237,7 +231,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         }
     }
 
-    /** Leaves the ring for good. This cancels the next random failure, after which the node would return. */
+    /// Leaves the ring for good. This cancels the next random failure, after which the node would return.
     private void leave() {
         members.stream().filter(ChordMember::isMember).forEach(ChordMember::leave);
         isAway = true;
@@ -284,7 +278,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         onSilence.run();
     }
 
-    /** Repeats a failed lookup after one timeout, in which the members notice a silent neighbour. */
+    /// Repeats a failed lookup after one timeout, in which the members notice a silent neighbour.
     private void searchOwner(BigInteger id, int tries, Consumer<LookupResult> onResult) {
         search(id, found -> {
             if (found.owner().isEmpty() && tries > 1) {
@@ -349,7 +343,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         }
     }
 
-    /** The name whose hash is the identifier of a node that returns. */
+    /// The name whose hash is the identifier of a node that returns.
     private String nameOfSession() {
         if (config.placement().identifiers() != Placement.Identifiers.RANDOM) {
             return context.self() + "#" + sessions;
@@ -359,10 +353,8 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
                 + context.random("identifiers").nextLong();
     }
 
-    /**
-     * Fails without notice, and returns later with new identifiers. So pointers to the old members stay wrong until
-     * they are repaired.
-     */
+    /// Fails without notice, and returns later with new identifiers. So pointers to the old members stay wrong until
+    /// they are repaired.
     private void fail() {
         isAway = true;
         calls.clear();

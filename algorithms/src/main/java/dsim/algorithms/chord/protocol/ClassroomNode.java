@@ -26,18 +26,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * A node of the ring that the course builds: a newcomer updates the finger tables of all members that it affects.
- *
- * <p>Source: section 4 of I. Stoica et al., <i>Chord</i>, SIGCOMM 2001, with the corrections of the course:
- * {@link #updateOthers} looks for the predecessor of 1 + n − 2^k, and {@link #updateFinger} excludes a finger that
- * begins at its own node. Assumptions: one node joins at a time, and members neither leave nor fail. Departure: a
- * member sends the entries of a newcomer to it; a newcomer asks its successor for those that it lacks, because
- * published nodes keep them.
- */
+/// A node of the ring that the course builds: a newcomer updates the finger tables of all members that it affects.
+///
+/// Source: section 4 of I. Stoica et al., _Chord_, SIGCOMM 2001, with the corrections of the course: [#updateOthers]
+/// looks for the predecessor of 1 + n − 2^k, and [#updateFinger] excludes a finger that begins at its own node.
+/// Assumptions: one node joins at a time, and members neither leave nor fail. Departure: a member sends the entries of
+/// a newcomer to it; a newcomer asks its successor for those that it lacks, because published nodes keep them.
 final class ClassroomNode implements Actor<ChordMessage, Timer> {
 
-    /** A request waits for the requests that it causes. */
+    /// A request waits for the requests that it causes.
     private static final int PATIENCE = 20;
 
     private static final int HOPS_MAX = 500;
@@ -54,10 +51,10 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
     private final Entries entries;
     private Peer predecessor;
 
-    /** The member that this one, as a newcomer, has asked last to update a finger. */
+    /// The member that this one, as a newcomer, has asked last to update a finger.
     private Peer notified;
 
-    /** The links that observers know. */
+    /// The links that observers know.
     private final Map<Class<?>, ChordObservation> emitted = new HashMap<>();
 
     ClassroomNode(
@@ -140,7 +137,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         }
     }
 
-    /** Notifies the last member whose k-th finger might be this one, for all k. */
+    /// Notifies the last member whose k-th finger might be this one, for all k.
     private void updateOthers(int k) {
         if (k == fingers.length) {
             context.emit(new Joined(self));
@@ -174,10 +171,8 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         }
     }
 
-    /**
-     * Whether the update that this node has begun would return to the member that got it first. With one request to a
-     * member at a time, it would wait for itself.
-     */
+    /// Whether the update that this node has begun would return to the member that got it first. With one request to a
+    /// member at a time, it would wait for itself.
     private boolean hasGoneRound(Peer newcomer) {
         return config.format().isOfCourse() && newcomer.id().equals(self.id()) && predecessor.equals(notified);
     }
@@ -200,9 +195,8 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
 
     // ---- lookups
 
-    /**
-     * A lookup in progress: the member that precedes the identifier most closely as far as is known, and the way to it.
-     */
+    /// A lookup in progress: the member that precedes the identifier most closely as far as is known, and the way to
+    /// it.
     private static final class Route {
 
         private final List<Peer> path = new ArrayList<>();
@@ -262,7 +256,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         return self;
     }
 
-    /** Own keys need no lookup. */
+    /// Own keys need no lookup.
     private void search(BigInteger id, Consumer<LookupResult> onResult) {
         Consumer<Route> report = route -> {
             LookupResult found = route.result();
@@ -284,7 +278,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         ask(to, question, answer -> onAnswer.accept(((Body.Pointer) answer).peer()));
     }
 
-    /** Asks while joining. Without an answer the node joins again. */
+    /// Asks while joining. Without an answer the node joins again.
     private void ask(Peer to, Body question, Consumer<Body> onAnswer) {
         calls.ask(self, to, question, onAnswer, () -> {
             context.emit(new NotJoined(self, to.address() + " does not answer"));
@@ -308,11 +302,9 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         }
     }
 
-    /**
-     * Carries out a request.
-     *
-     * @param onFailure is called if another member that has to be asked does not answer
-     */
+    /// Carries out a request.
+    ///
+    /// @param onFailure is called if another member that has to be asked does not answer
     private void onRequest(Body body, Consumer<Body> onAnswer, Runnable onFailure) {
         if (body instanceof Body.GetSuccessor) {
             onAnswer.accept(new Body.Pointer(fingers[0]));
@@ -356,7 +348,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         return space.isWithin(id, predecessor.id(), self.id());
     }
 
-    /** Sends the entries before a newcomer to it, one after the other, as published nodes take them. */
+    /// Sends the entries before a newcomer to it, one after the other, as published nodes take them.
     private void moveEntries(Peer newcomer) {
         entries.stream()
                 .filter(entry -> !owns(entry.id()))

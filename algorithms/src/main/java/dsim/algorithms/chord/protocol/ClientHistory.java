@@ -8,7 +8,7 @@ import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.check.Operation;
 import java.util.function.Consumer;
 
-/** Reports the requests of clients, also as operations on a map. */
+/// Reports the requests of clients, also as operations on a map.
 final class ClientHistory {
 
     private final Context<?, ?> context;
@@ -18,7 +18,7 @@ final class ClientHistory {
         this.context = context;
     }
 
-    /** Reports that a request begins. The result reports its answer and passes it on. */
+    /// Reports that a request begins. The result reports its answer and passes it on.
     Consumer<Performed> begin(Action action, Consumer<Performed> onAnswer) {
         ImmutableList<Operation> begun = operations(action);
         begun.forEach(context::emit);

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Carries out the requests of clients: finds the owner of a key, and asks it. */
+/// Carries out the requests of clients: finds the owner of a key, and asks it.
 final class ClientRequests {
 
     interface Lookup {
@@ -23,12 +23,12 @@ final class ClientRequests {
     private final IdSpace space;
     private final boolean separatesKeys;
     private final Calls calls;
-    /** The sender that the requests to owners name. */
+    /// The sender that the requests to owners name.
     private final Peer self;
 
     private final Lookup lookup;
 
-    /** The identifier of a key, where it is not the hash. */
+    /// The identifier of a key, where it is not the hash.
     private final Function<String, Optional<BigInteger>> givenId;
 
     ClientRequests(IdSpace space, Calls calls, Peer self, Lookup lookup) {
@@ -54,7 +54,7 @@ final class ClientRequests {
         this.lookup = lookup;
     }
 
-    /** Carries out a request, and calls back with the answer. */
+    /// Carries out a request, and calls back with the answer.
     void perform(Action action, Consumer<Performed> onAnswer) {
         switch (action) {
             case Action.Put put ->
@@ -86,7 +86,7 @@ final class ClientRequests {
         return givenId.apply(key).map(space::cut).orElseGet(() -> space.hash(key));
     }
 
-    /** Stores entries in the order of their identifiers: all up to the owner of the first one belong to it as well. */
+    /// Stores entries in the order of their identifiers: all up to the owner of the first one belong to it as well.
     private void store(ImmutableList<Entry> entries, Consumer<Performed> onAnswer) {
         BigInteger first = entries.getFirst().id();
         lookup.search(first, found -> {
@@ -106,7 +106,7 @@ final class ClientRequests {
         });
     }
 
-    /** Asks the owner, and then its successors: an owner may be new, and have no copy yet. */
+    /// Asks the owner, and then its successors: an owner may be new, and have no copy yet.
     private void fetch(LookupResult found, String key, int index, Consumer<Performed> onAnswer) {
         ImmutableList<Peer> owners = found.owners();
         LookupResult rest = new LookupResult(
@@ -125,7 +125,7 @@ final class ClientRequests {
         });
     }
 
-    /** Asks for the identifier of a key, and then for the key itself if the entry belongs to another key. */
+    /// Asks for the identifier of a key, and then for the key itself if the entry belongs to another key.
     private void read(LookupResult found, String key, Consumer<Performed> onAnswer) {
         BigInteger id = idOf(key);
         ask(

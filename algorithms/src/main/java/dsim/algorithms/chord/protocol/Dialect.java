@@ -5,11 +5,9 @@ import com.google.common.primitives.Ints;
 import java.util.Arrays;
 import java.util.Locale;
 
-/**
- * The implementation whose messages a node uses: dsim itself, or a published node of the course, named by the fall
- * quarter in which it was written. This enum holds the differences between published nodes, and {@code CourseCodec}
- * implements their common parts.
- */
+/// The implementation whose messages a node uses: dsim itself, or a published node of the course, named by the fall
+/// quarter in which it was written. This enum holds the differences between published nodes, and `CourseCodec`
+/// implements their common parts.
 public enum Dialect {
     DSIM(160, "%s:%d", new int[0]),
     F24(
@@ -25,7 +23,7 @@ public enum Dialect {
             "put_value",
             "get_value");
 
-    /** The remote methods of a published node, in the order of the table above. */
+    /// The remote methods of a published node, in the order of the table above.
     public enum Method {
         SUCCESSOR(0),
         PREDECESSOR(0),
@@ -45,7 +43,7 @@ public enum Dialect {
 
     final int bits;
 
-    /** The ports that nodes may have, because messages name them by identifiers only. */
+    /// The ports that nodes may have, because messages name them by identifiers only.
     final ImmutableList<Integer> ports;
 
     private final String nodeName;
@@ -58,7 +56,7 @@ public enum Dialect {
         this.methods = ImmutableList.copyOf(methods);
     }
 
-    /** The text whose hash is the identifier of a node. */
+    /// The text whose hash is the identifier of a node.
     String nodeName(String host, int port) {
         return String.format(Locale.ROOT, nodeName, host, port);
     }
@@ -67,7 +65,7 @@ public enum Dialect {
         return methods.get(method.ordinal());
     }
 
-    /** The methods of a name; one name may mean several, which differ in the number of arguments. */
+    /// The methods of a name; one name may mean several, which differ in the number of arguments.
     public ImmutableList<Method> methodsOf(String name) {
         return Arrays.stream(Method.values())
                 .filter(method -> nameOf(method).equals(name))

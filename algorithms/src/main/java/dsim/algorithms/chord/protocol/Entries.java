@@ -10,15 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * The entries of a member, in the order of their identifiers. Keys with the same identifier each keep their own entry.
- */
+/// The entries of a member, in the order of their identifiers. Keys with the same identifier each keep their own entry.
 final class Entries {
 
-    /**
-     * The place of an entry. Its key is empty if the ring does not {@linkplain ChordConfig#separatesKeys separate
-     * keys}.
-     */
+    /// The place of an entry. Its key is empty if the ring does not [separate keys][ChordConfig#separatesKeys].
     record Slot(BigInteger id, String key) implements Comparable<Slot> {
         @Override
         public int compareTo(Slot other) {
@@ -44,7 +39,7 @@ final class Entries {
         return new Slot(entry.id(), separatesKeys ? entry.key() : "");
     }
 
-    /** The slot that is meant by a request without a key. */
+    /// The slot that is meant by a request without a key.
     private Slot anySlot(BigInteger id) {
         return sharing(id).isEmpty() ? new Slot(id, "") : sharing(id).lastKey();
     }
@@ -81,7 +76,7 @@ final class Entries {
         }
     }
 
-    /** Forgets everything without notice. */
+    /// Forgets everything without notice.
     void clear() {
         entries.clear();
     }

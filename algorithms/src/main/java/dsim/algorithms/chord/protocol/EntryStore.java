@@ -15,10 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * The entries that a member stores: its own entries, copies of its predecessors' entries, and entries on their way to
- * another owner. Of the versions of an entry, the latest one that has arrived is kept.
- */
+/// The entries that a member stores: its own entries, copies of its predecessors' entries, and entries on their way to
+/// another owner. Of the versions of an entry, the latest one that has arrived is kept.
 final class EntryStore {
 
     private final Peer self;
@@ -28,16 +26,14 @@ final class EntryStore {
     private final Calls calls;
     private final Entries entries;
 
-    /** Entries that belong to a member before this one, and that it may not have yet. */
+    /// Entries that belong to a member before this one, and that it may not have yet.
     private final Set<Entries.Slot> toMove = new TreeSet<>();
 
-    /**
-     * The last predecessor that was known. If it fails, its entries fall to this member only when another one has
-     * become the predecessor: until then it may be alive.
-     */
+    /// The last predecessor that was known. If it fails, its entries fall to this member only when another one has
+    /// become the predecessor: until then it may be alive.
     private Optional<Peer> before = Optional.empty();
 
-    /** The members that have copies of all own entries. */
+    /// The members that have copies of all own entries.
     private ImmutableList<Peer> holders = ImmutableList.of();
 
     EntryStore(Peer self, ChordConfig config, Context<ChordMessage, Timer> context, Calls calls) {
@@ -61,19 +57,19 @@ final class EntryStore {
         return entries.get(new Entries.Slot(id, key));
     }
 
-    /** The version of an entry that this member has. */
+    /// The version of an entry that this member has.
     private Optional<Entry> stored(Entry entry) {
         return entries.get(entries.slotOf(entry));
     }
 
-    /** All entries but the copies. */
+    /// All entries but the copies.
     List<Entry> withoutCopies() {
         return entries.stream()
                 .filter(entry -> owns(entry.id()) || toMove.contains(entries.slotOf(entry)))
                 .toList();
     }
 
-    /** Forgets everything without notice. */
+    /// Forgets everything without notice.
     void clear() {
         entries.clear();
         toMove.clear();
@@ -83,7 +79,7 @@ final class EntryStore {
 
     // ---- changes of the ring
 
-    /** Another predecessor is known: the entries up to it now belong to it, and later ones to this member. */
+    /// Another predecessor is known: the entries up to it now belong to it, and later ones to this member.
     void onPredecessor(Peer predecessor) {
         List<Entries.Slot> owned =
                 entries.slots().filter(slot -> owns(slot.id())).toList();
@@ -92,21 +88,19 @@ final class EntryStore {
         holders = ImmutableList.of();
     }
 
-    /** Whether this member has ever known a predecessor. */
+    /// Whether this member has ever known a predecessor.
     boolean hasHadPredecessor() {
         return before.isPresent();
     }
 
-    /** Lets all copies travel back to their owners, which store them and copy them to their successors again. */
+    /// Lets all copies travel back to their owners, which store them and copy them to their successors again.
     void returnCopies() {
         toMove.addAll(copies().toList());
     }
 
-    /**
-     * Sends entries to their owner, and copies of the own ones to the members behind this one.
-     *
-     * @param successors other members
-     */
+    /// Sends entries to their owner, and copies of the own ones to the members behind this one.
+    ///
+    /// @param successors other members
     void distribute(ImmutableList<Peer> successors) {
         toMove.removeIf(slot -> owns(slot.id()) || entries.get(slot).isEmpty());
         if (!toMove.isEmpty()) {
@@ -126,7 +120,7 @@ final class EntryStore {
         return entries.stream().filter(entry -> owns(entry.id())).toList();
     }
 
-    /** Sends entries to the predecessor, which owns them or passes them on. */
+    /// Sends entries to the predecessor, which owns them or passes them on.
     private void move(List<Entry> some) {
         before.filter(owner -> !owner.equals(self))
                 .ifPresent(owner -> Entry.batches(some)
@@ -140,7 +134,7 @@ final class EntryStore {
         }
     }
 
-    /** A member that does not answer gets all copies later. */
+    /// A member that does not answer gets all copies later.
     private void copy(Peer holder, List<Entry> some) {
         for (ImmutableList<Entry> batch : Entry.batches(some)) {
             calls.ask(self, holder, new Copy(batch), _ -> {}, () -> onSilence(holder));
@@ -153,12 +147,10 @@ final class EntryStore {
 
     // ---- requests
 
-    /**
-     * Stores entries and their copies.
-     *
-     * @param successors other members
-     * @param onStored is called when as many members as possible hold the entries, up to {@link ChordConfig#replicas}
-     */
+    /// Stores entries and their copies.
+    ///
+    /// @param successors other members
+    /// @param onStored is called when as many members as possible hold the entries, up to [ChordConfig#replicas]
     void onStore(ImmutableList<Entry> stored, ImmutableList<Peer> successors, Runnable onStored) {
         ImmutableList<Entry> changed = stored.stream().map(this::versioned).collect(ImmutableList.toImmutableList());
         changed.forEach(this::put);
@@ -169,7 +161,7 @@ final class EntryStore {
         copy(successors.iterator(), replicas - 1, new Copy(changed), onStored);
     }
 
-    /** An entry from a client replaces the present one; one from another member may be older. */
+    /// An entry from a client replaces the present one; one from another member may be older.
     private Entry versioned(Entry entry) {
         if (entry.version() > 0) {
             return entry;
@@ -179,7 +171,7 @@ final class EntryStore {
         return new Entry(entry.id(), entry.key(), entry.value(), version);
     }
 
-    /** Sends copies to one member after the other, until enough have answered or none is left. */
+    /// Sends copies to one member after the other, until enough have answered or none is left.
     private void copy(Iterator<Peer> peers, int missing, Copy copies, Runnable onEnd) {
         if (missing == 0 || !peers.hasNext()) {
             onEnd.run();
@@ -192,7 +184,7 @@ final class EntryStore {
         });
     }
 
-    /** Stores copies. A new owner may have missed the latest version of some, and gets it. */
+    /// Stores copies. A new owner may have missed the latest version of some, and gets it.
     void onCopy(Peer owner, ImmutableList<Entry> copies) {
         copies.forEach(this::put);
         List<Entry> newer = copies.stream()
@@ -215,12 +207,12 @@ final class EntryStore {
         return entries.slots().filter(slot -> !owns(slot.id()) && !toMove.contains(slot));
     }
 
-    /** The copy whose owner is the farthest away: after joins, it is the first one that others hold instead. */
+    /// The copy whose owner is the farthest away: after joins, it is the first one that others hold instead.
     Optional<BigInteger> farthestCopy() {
         return copies().map(Entries.Slot::id).max(Comparator.comparing(id -> space.distance(id, self.id())));
     }
 
-    /** Drops the copies of an owner that has enough members between it and this one. */
+    /// Drops the copies of an owner that has enough members between it and this one.
     void onNeighbours(Peer owner, Neighbours neighbours) {
         if (neighbours.predecessor().isPresent()
                 && neighbours.successors().stream().limit(replicas - 1L).noneMatch(self::equals)) {

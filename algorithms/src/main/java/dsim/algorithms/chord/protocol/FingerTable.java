@@ -7,10 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * The finger table of a {@link ChordMember}. Finger k, counted from 0, is the owner of the member's identifier + 2^k.
- * Where that owner is unknown, the finger is the member itself.
- */
+/// The finger table of a [ChordMember]. Finger k, counted from 0, is the owner of the member's identifier + 2^k. Where
+/// that owner is unknown, the finger is the member itself.
 final class FingerTable {
 
     private final Peer self;
@@ -28,7 +26,7 @@ final class FingerTable {
         return fingers.length;
     }
 
-    /** The identifier whose owner is finger k. */
+    /// The identifier whose owner is finger k.
     BigInteger start(int k) {
         return space.fingerStart(self.id(), k);
     }
@@ -37,7 +35,7 @@ final class FingerTable {
         fingers[k] = owner;
     }
 
-    /** The fingers between the member and an identifier, from the highest finger down, and each peer only once. */
+    /// The fingers between the member and an identifier, from the highest finger down, and each peer only once.
     ImmutableList<Peer> preceding(BigInteger id, int limit) {
         List<Peer> preceding = new ArrayList<>();
         int highest = countUpTo(id) - 1;
@@ -51,18 +49,16 @@ final class FingerTable {
         return ImmutableList.copyOf(preceding);
     }
 
-    /** Sets the near fingers, which start at or before the successor, and returns their number. */
+    /// Sets the near fingers, which start at or before the successor, and returns their number.
     int setNearFingers(Peer successor) {
         int count = Math.min(countUpTo(successor.id()), fingers.length);
         Arrays.fill(fingers, 0, count, successor);
         return count;
     }
 
-    /**
-     * Sets all fingers to their true owners.
-     *
-     * @param ring all members, in the order of their identifiers
-     */
+    /// Sets all fingers to their true owners.
+    ///
+    /// @param ring all members, in the order of their identifiers
     void setAll(ImmutableList<Peer> ring) {
         for (int k = setNearFingers(space.owner(start(0), ring)); k < fingers.length; k++) {
             fingers[k] = space.owner(start(k), ring);
@@ -77,7 +73,7 @@ final class FingerTable {
         Arrays.fill(fingers, self);
     }
 
-    /** The known fingers, from the lowest finger up. A run of equal fingers appears once. */
+    /// The known fingers, from the lowest finger up. A run of equal fingers appears once.
     ImmutableList<Peer> others() {
         List<Peer> others = new ArrayList<>();
         for (Peer finger : fingers) {
@@ -88,7 +84,7 @@ final class FingerTable {
         return ImmutableList.copyOf(others);
     }
 
-    /** The number of fingers that start after the member, and at or before an identifier. */
+    /// The number of fingers that start after the member, and at or before an identifier.
     private int countUpTo(BigInteger id) {
         return space.distance(self.id(), id).bitLength();
     }

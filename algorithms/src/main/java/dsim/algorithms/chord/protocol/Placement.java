@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Where the members of a ring are. */
+/// Where the members of a ring are.
 public record Placement(
         @Param(value = "identifiers: hashes of addresses, or drawn from the seed", byDefault = "address", shared = true)
         Identifiers identifiers,
@@ -28,7 +28,7 @@ public record Placement(
         RANDOM
     }
 
-    /** The note of a sweep, unless each seed has its own ring. */
+    /// The note of a sweep, unless each seed has its own ring.
     public Optional<String> sameForAllSeeds() {
         return identifiers == Identifiers.RANDOM
                 ? Optional.empty()
@@ -40,7 +40,7 @@ public record Placement(
         return identifiers == Identifiers.ADDRESS && ids.isEmpty();
     }
 
-    /** Why so many members cannot be placed, if each node runs {@code virtual} members. */
+    /// Why so many members cannot be placed, if each node runs `virtual` members.
     Optional<String> problem(WireFormat format, int members, int virtual) {
         int bits = format.space().bits();
         ImmutableList<Long> given = ids.orElse(ImmutableList.of());
@@ -66,11 +66,9 @@ public record Placement(
                 .map(id -> "the identifier " + id + " needs more than " + bits + " bits");
     }
 
-    /**
-     * The members that each node begins with, all with different identifiers; empty if they follow from addresses.
-     *
-     * @param drawnFor gives the address that selects a node's random numbers
-     */
+    /// The members that each node begins with, all with different identifiers; empty if they follow from addresses.
+    ///
+    /// @param drawnFor gives the address that selects a node's random numbers
     ImmutableListMultimap<Address, Peer> members(
             List<Address> nodes, int virtual, IdSpace space, Seed seed, UnaryOperator<Address> drawnFor) {
         if (isByAddress()) {
@@ -99,7 +97,7 @@ public record Placement(
         return id;
     }
 
-    /** Among given identifiers, a key that is a number is its own identifier. */
+    /// Among given identifiers, a key that is a number is its own identifier.
     Optional<BigInteger> idOf(String key) {
         return ids.isPresent() && key.matches("[0-9]{1,50}") ? Optional.of(new BigInteger(key)) : Optional.empty();
     }

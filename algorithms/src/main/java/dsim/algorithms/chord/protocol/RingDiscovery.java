@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Asks the nodes of other processes whether they are in a ring already, so that the first node does not found a second
- * ring after its process has been restarted. Only members answer. Requests that arrive meanwhile are postponed, because
- * newcomers are waiting for the first node.
- */
+/// Asks the nodes of other processes whether they are in a ring already, so that the first node does not found a second
+/// ring after its process has been restarted. Only members answer. Requests that arrive meanwhile are postponed,
+/// because newcomers are waiting for the first node.
 final class RingDiscovery {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(3);
@@ -23,13 +21,13 @@ final class RingDiscovery {
     private final List<Runnable> postponed = new ArrayList<>();
     private int unanswered;
 
-    /** Creates a discovery, whose result is a member of the ring, or empty if no member has answered. */
+    /// Creates a discovery, whose result is a member of the ring, or empty if no member has answered.
     RingDiscovery(Calls calls, Consumer<Optional<Address>> onResult) {
         this.calls = calls;
         this.onResult = onResult;
     }
 
-    /** Asks the other nodes, of which there is at least one. */
+    /// Asks the other nodes, of which there is at least one.
     void begin(Peer self, List<Address> others) {
         unanswered = others.size();
         calls.await(self.address(), WAIT_MAX, _ -> {}, () -> end(Optional.empty()));
@@ -68,7 +66,7 @@ final class RingDiscovery {
         }
     }
 
-    /** Ends the discovery without a result. */
+    /// Ends the discovery without a result.
     void cancel() {
         unanswered = 0;
         postponed.clear();

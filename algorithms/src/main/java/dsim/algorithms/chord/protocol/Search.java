@@ -13,10 +13,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * An iterative lookup: asks members that are closer and closer to an identifier, until one knows the owner. A member
- * that does not answer is replaced by the next best one.
- */
+/// An iterative lookup: asks members that are closer and closer to an identifier, until one knows the owner. A member
+/// that does not answer is replaced by the next best one.
 final class Search {
 
     private static final int HOPS_MAX = 500;
@@ -39,7 +37,7 @@ final class Search {
         this.onResult = onResult;
     }
 
-    /** Goes on with what a member knows, beginning with the searching member itself. */
+    /// Goes on with what a member knows, beginning with the searching member itself.
     void next(Found found) {
         known.addAll(found.closer());
         confirm(found.owners());
@@ -77,7 +75,7 @@ final class Search {
         onResult.accept(new LookupResult(owners, ImmutableList.copyOf(path), timeouts));
     }
 
-    /** The owner is the first of these that is alive, unless it knows a member between the identifier and itself. */
+    /// The owner is the first of these that is alive, unless it knows a member between the identifier and itself.
     private void confirm(ImmutableList<Peer> owners) {
         if (owners.isEmpty()) {
             askClosest();

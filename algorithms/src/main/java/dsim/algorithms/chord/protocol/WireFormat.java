@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** How nodes and clients of a ring identify each other and exchange messages. */
+/// How nodes and clients of a ring identify each other and exchange messages.
 public record WireFormat(
         @Param(
                 value = "message format, either dsim's own or the format that the course used in a fall quarter",
@@ -34,15 +34,13 @@ public record WireFormat(
         @Param(value = "transport of the messages", byDefault = "datagram", shared = true)
         Transport.Kind transport) {
 
-    /** Whether the nodes are published ones of the course. */
+    /// Whether the nodes are published ones of the course.
     public boolean isOfCourse() {
         return dialect != Dialect.DSIM;
     }
 
-    /**
-     * Warns that the course's dialect mixes up keys, and names two of the given keys that collide. Empty in dsim's own
-     * dialect.
-     */
+    /// Warns that the course's dialect mixes up keys, and names two of the given keys that collide. Empty in dsim's own
+    /// dialect.
     public String collisionWarning(Collection<String> keys) {
         if (!isOfCourse()) {
             return "";
@@ -66,12 +64,12 @@ public record WireFormat(
         return new Peer(space().hash(dialect.nodeName(address.host(), address.port())), address);
     }
 
-    /** The ports that nodes may have; empty: any. */
+    /// The ports that nodes may have; empty: any.
     public ImmutableList<Integer> allowedPorts() {
         return ports.orElse(dialect.ports);
     }
 
-    /** The member with an identifier, if one of the ports leads to it. */
+    /// The member with an identifier, if one of the ports leads to it.
     public Optional<Peer> peer(BigInteger id) {
         return allowedPorts().stream()
                 .map(port -> peer(Address.of("127.0.0.1", port)))

@@ -31,10 +31,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Shows the members on their ring with their successors, fingers and keys, and the latest lookup. Further members of a
- * node are marks.
- */
+/// Shows the members on their ring with their successors, fingers and keys, and the latest lookup. Further members of a
+/// node are marks.
 public final class ChordAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private static final Address KEY = Address.of("(key)", 0);
@@ -42,7 +40,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
     private static final int FEW = 30;
     private static final int DIGITS_AMONG_FEW = 4;
 
-    /** The tables of a larger ring would make its page too large. */
+    /// The tables of a larger ring would make its page too large.
     private static final int NODES_WITH_TABLES_MAX = 200;
 
     private final FingerTables fingers;
@@ -55,20 +53,18 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
     private final boolean hasVirtualMembers;
     private final TreeMap<BigInteger, Linked> members = new TreeMap<>();
 
-    /** The members that have joined, but to which the ring's successors do not lead yet. */
+    /// The members that have joined, but to which the ring's successors do not lead yet.
     private final Set<BigInteger> newcomers = new HashSet<>();
 
-    /** The member that is drawn as its node. */
+    /// The member that is drawn as its node.
     private final Map<Address, BigInteger> first = new HashMap<>();
 
-    /** The members in other processes, of which only the identifiers are known. */
+    /// The members in other processes, of which only the identifiers are known.
     private final Set<Peer> elsewhere = new HashSet<>();
 
-    /**
-     * The appearances of a run.
-     *
-     * @param hasVirtualMembers whether a node may have several members
-     */
+    /// The appearances of a run.
+    ///
+    /// @param hasVirtualMembers whether a node may have several members
     public ChordAppearances(ChordConfig config, List<Address> nodes, boolean hasVirtualMembers) {
 
         this.keys = new KeyTables(config);
@@ -132,7 +128,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
         return ImmutableMap.copyOf(changed);
     }
 
-    /** Shows a member that has a new successor. */
+    /// Shows a member that has a new successor.
     private Appearance withNews(Linked member, boolean hasJoined) {
         String name = names.of(member.self());
         return of(member)
@@ -149,10 +145,8 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
         }
     }
 
-    /**
-     * Shows the first key that a member hands over. A client's new value is no move, because its sender does not hold
-     * the key.
-     */
+    /// Shows the first key that a member hands over. A client's new value is no move, because its sender does not hold
+    /// the key.
     private ImmutableMap<Address, Appearance> showMove(Body.Store store, Peer from, Peer to) {
         return store.entries().stream()
                 .filter(entry -> keys.holds(from, entry.id()) && !keys.holds(to, entry.id()))
@@ -186,7 +180,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
         showMemberBefore(member.id(), changed);
     }
 
-    /** Whether its successor is right depends on the members that follow it. */
+    /// Whether its successor is right depends on the members that follow it.
     private void showMemberBefore(BigInteger id, Map<Address, Appearance> changed) {
         Optional.ofNullable(members.lowerKey(id) == null ? members.lastEntry() : members.lowerEntry(id))
                 .map(Map.Entry::getValue)
@@ -244,7 +238,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
         changed.put(KEY, mark.stages(hops));
     }
 
-    /** Shows a lookup of an exercise, with the {@link LookupSteps} as its captions. */
+    /// Shows a lookup of an exercise, with the [LookupSteps] as its captions.
     private void showSteps(LookedUp lookup, List<String> steps, Map<Address, Appearance> changed) {
         Appearance mark = markOf(lookup, changed);
         List<Appearance> stages = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Describes a run in sentences. */
+/// Describes a run in sentences.
 public final class ChordNarration {
 
     private static final int SHOWN = 3;
@@ -28,7 +28,7 @@ public final class ChordNarration {
         this.names = names;
     }
 
-    /** The sentences, in which a function says how to call the node of an event. */
+    /// The sentences, in which a function says how to call the node of an event.
     Sentences sentences(UnaryOperator<String> nodeNames) {
         return new Sentences()
                 .on(Linked.class, this::linked)
@@ -71,7 +71,7 @@ public final class ChordNarration {
                 + (progress.failed() == 0 ? "" : ", but for " + progress.failed());
     }
 
-    /** The neighbours of a node, as a clause. */
+    /// The neighbours of a node, as a clause.
     String linked(String node, Linked linked) {
         String member = names.withId(node, linked.self());
         boolean isOwnSuccessor = linked.successors().equals(List.of(linked.self()));

@@ -4,12 +4,10 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 
-/** Knows which identifiers, keys and values of a ring the user has given. */
+/// Knows which identifiers, keys and values of a ring the user has given.
 record ChordTerms(ChordConfig config) {
-    /**
-     * Whether the identifiers of a whole ring are given. Like an exercise, the answer then calls a member by its
-     * identifier.
-     */
+    /// Whether the identifiers of a whole ring are given. Like an exercise, the answer then calls a member by its
+    /// identifier.
     boolean hasGivenIds() {
         return config.placement().ids().filter(ids -> ids.size() > 1).isPresent();
     }
@@ -18,12 +16,12 @@ record ChordTerms(ChordConfig config) {
         return hasGivenIds() ? MemberNames.BY_ID : MemberNames.BY_ADDRESS;
     }
 
-    /** Whether the user has given both the identifiers and the keys, so that the other requests are only samples. */
+    /// Whether the user has given both the identifiers and the keys, so that the other requests are only samples.
     boolean isExercise() {
         return !keys().isEmpty();
     }
 
-    /** The keys of the exercise, in the user's order. */
+    /// The keys of the exercise, in the user's order.
     ImmutableList<String> keys() {
         if (config.placement().ids().isEmpty()) {
             return ImmutableList.of();
@@ -31,13 +29,13 @@ record ChordTerms(ChordConfig config) {
         return config.givenKeys().orElse(ImmutableList.of());
     }
 
-    /** Whether a request is one of the exercise's lookups. */
+    /// Whether a request is one of the exercise's lookups.
     boolean isAsked(Answered request) {
         return (request.request().equals("get") || request.request().equals("lookup"))
                 && keys().contains(request.key());
     }
 
-    /** Whether the stored values are only samples beside an exercise. */
+    /// Whether the stored values are only samples beside an exercise.
     boolean hidesValues() {
         return isExercise() && config.givenValues().isEmpty();
     }

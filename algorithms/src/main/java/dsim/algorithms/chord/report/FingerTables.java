@@ -22,10 +22,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Shows the fingers of members as textbooks do: finger i is the first known member at or after its start, id + 2^(i −
- * 1).
- */
+/// Shows the fingers of members as textbooks do: finger i is the first known member at or after its start, id + 2^(i −
+/// 1).
 final class FingerTables implements StateSink {
 
     private final ChordConfig config;
@@ -46,7 +44,7 @@ final class FingerTables implements StateSink {
         }
     }
 
-    /** The other members among the fingers of a member, the closest first. */
+    /// The other members among the fingers of a member, the closest first.
     ImmutableList<Peer> fingersOf(Peer member) {
         return reported.getOrDefault(member, ImmutableList.of());
     }
@@ -55,10 +53,8 @@ final class FingerTables implements StateSink {
         return table(member, "Finger table of " + names.withId(member.self()), "finger");
     }
 
-    /**
-     * Says why a lookup goes on from a member to the next. It is empty if the member's table does not explain the hop:
-     * a closer finger may have been silent, or the table may have changed during the lookup.
-     */
+    /// Says why a lookup goes on from a member to the next. It is empty if the member's table does not explain the hop:
+    /// a closer finger may have been silent, or the table may have changed during the lookup.
     Optional<String> reasonForHop(Linked member, Peer next, BigInteger key) {
         IdSpace space = config.format().space();
         List<FingerSpan> spans = spans(member).stream()
@@ -83,10 +79,8 @@ final class FingerTables implements StateSink {
                 : Optional.empty();
     }
 
-    /**
-     * Says why a lookup ends at a member before the owner's predecessor; empty if the member's successors do not
-     * explain that.
-     */
+    /// Says why a lookup ends at a member before the owner's predecessor; empty if the member's successors do not
+    /// explain that.
     Optional<String> reasonForEnd(Linked member, Peer owner, BigInteger key) {
         int place = member.successors().indexOf(owner);
         return place < 1
@@ -97,7 +91,7 @@ final class FingerTables implements StateSink {
                                 + " and " + owner);
     }
 
-    /** The same table without a title. */
+    /// The same table without a title.
     Answer brief(Linked member) {
         return Answer.of()
                 .showing(table(
@@ -125,10 +119,8 @@ final class FingerTables implements StateSink {
         return spans;
     }
 
-    /**
-     * Whether a member knows that it owns the start of a span. If not, a finger that points at the member itself is
-     * unfilled.
-     */
+    /// Whether a member knows that it owns the start of a span. If not, a finger that points at the member itself is
+    /// unfilled.
     private boolean ownsStart(Linked member, FingerSpan span) {
         Peer self = member.self();
         IdSpace space = config.format().space();
@@ -137,10 +129,8 @@ final class FingerTables implements StateSink {
                 .orElse(member.successors().equals(List.of(self)));
     }
 
-    /**
-     * Each span has one row, because most of 160 fingers are the successor. If identifiers are long, a row shows only
-     * its first start.
-     */
+    /// Each span has one row, because most of 160 fingers are the successor. If identifiers are long, a row shows only
+    /// its first start.
     private Table table(Linked member, String title, String heading) {
         Peer self = member.self();
         IdSpace space = config.format().space();

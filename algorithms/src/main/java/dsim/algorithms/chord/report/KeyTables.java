@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Lists the keys that each member holds. */
+/// Lists the keys that each member holds.
 final class KeyTables implements MessageSink {
 
     private static final int ROWS_MAX = 8;
@@ -76,7 +76,7 @@ final class KeyTables implements MessageSink {
         return held.computeIfAbsent(member, _ -> new TreeSet<>());
     }
 
-    /** The first keys of a member, clockwise from its predecessor, so that its own keys come before its copies. */
+    /// The first keys of a member, clockwise from its predecessor, so that its own keys come before its copies.
     Table of(Linked member) {
         NavigableSet<BigInteger> ids = heldBy(member.self());
         BigInteger from = member.predecessor().orElse(member.self()).id();
@@ -95,7 +95,7 @@ final class KeyTables implements MessageSink {
                 .build();
     }
 
-    /** A member without a predecessor cannot tell which keys it owns. */
+    /// A member without a predecessor cannot tell which keys it owns.
     private String role(Linked member, BigInteger id) {
         return member.predecessor()
                 .map(before -> config.format()

@@ -20,10 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The working of an exercise on Chord: each hop of the user's lookups, with the finger that it uses. It leaves out the
- * forming of the ring, and the lab's sample requests.
- */
+/// The working of an exercise on Chord: each hop of the user's lookups, with the finger that it uses. It leaves out the
+/// forming of the ring, and the lab's sample requests.
 public final class LookupSteps implements Terms {
     private final ChordConfig config;
     private final ChordTerms terms;
@@ -32,7 +30,7 @@ public final class LookupSteps implements Terms {
     private final Sentences narration;
     private final Map<String, Long> givenIds = new HashMap<>();
 
-    /** The member at which each node's latest lookup began, or else its latest new member. */
+    /// The member at which each node's latest lookup began, or else its latest new member.
     private final Map<Address, Peer> origins = new HashMap<>();
 
     LookupSteps(ChordConfig config, List<Address> nodes) {
@@ -46,7 +44,7 @@ public final class LookupSteps implements Terms {
         }
     }
 
-    /** The terms of a run; empty if no group runs Chord. */
+    /// The terms of a run; empty if no group runs Chord.
     public static Optional<Terms> of(List<NodeGroup<?>> groups) {
         List<NodeGroup<?>> ring = groups.stream()
                 .filter(group -> group.config() instanceof ChordConfig)
@@ -56,7 +54,7 @@ public final class LookupSteps implements Terms {
         return ring.stream().findFirst().map(first -> new LookupSteps((ChordConfig) first.config(), nodes));
     }
 
-    /** The fingers, which follow the events that {@link #steps} reads. */
+    /// The fingers, which follow the events that [#steps] reads.
     FingerTables fingers() {
         return fingers;
     }
@@ -104,7 +102,7 @@ public final class LookupSteps implements Terms {
                 .orElse(List.of()));
     }
 
-    /** The lookup of the exercise that an event answers. */
+    /// The lookup of the exercise that an event answers.
     Optional<LookedUp> askedLookup(TraceEvent event) {
         if (!(event.subject() instanceof Answered request) || !terms.isAsked(request)) {
             return Optional.empty();
@@ -118,7 +116,7 @@ public final class LookupSteps implements Terms {
                         request.answer().timeouts()));
     }
 
-    /** One step for the start, one for each hop, and one for the result. */
+    /// One step for the start, one for each hop, and one for the result.
     private List<String> working(LookedUp lookup, String key) {
         String id = Peer.text(lookup.id());
         List<String> steps = new ArrayList<>();
@@ -135,7 +133,7 @@ public final class LookupSteps implements Terms {
         return steps;
     }
 
-    /** A clause that begins with a comma; empty if the reason is unknown. */
+    /// A clause that begins with a comma; empty if the reason is unknown.
     String reasonForHop(Peer from, Peer to, LookedUp lookup) {
         return Optional.ofNullable(members.get(from))
                 .flatMap(member -> fingers.reasonForHop(member, to, lookup.id()))

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The neighbours of a Chord node's members on the ring. */
+/// The neighbours of a Chord node's members on the ring.
 public final class NeighboursResult implements NodeResult {
 
     private final Map<Peer, String> members = new LinkedHashMap<>();

@@ -10,10 +10,8 @@ import dsim.algorithms.chord.protocol.Peer;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/**
- * Warns of the first node in another process whose identifier is not the identifier that this process has drawn for
- * that node.
- */
+/// Warns of the first node in another process whose identifier is not the identifier that this process has drawn for
+/// that node.
 public final class UnexpectedIdentifiers implements LocalWarning {
 
     private final ImmutableListMultimap<Address, Peer> expected;

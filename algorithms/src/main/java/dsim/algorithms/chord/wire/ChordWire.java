@@ -5,10 +5,10 @@ import dsim.algorithms.chord.protocol.WireFormat;
 import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 
-/** Selects the encoding of Chord's messages. */
+/// Selects the encoding of Chord's messages.
 public final class ChordWire {
 
-    /** The id in stored recordings. Without this constant, each appended type of message would change the id. */
+    /// The id in stored recordings. Without this constant, each appended type of message would change the id.
     private static final int PROTOCOL_ID = 0x519e6c98;
 
     private static final Transport<ChordMessage> DATAGRAMS =

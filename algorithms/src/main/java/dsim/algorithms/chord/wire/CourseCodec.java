@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Encodes and decodes one connection: a request and its answer. */
+/// Encodes and decodes one connection: a request and its answer.
 final class CourseCodec implements Codec<ChordMessage> {
 
     private static final String OK = "OK";
@@ -39,7 +39,7 @@ final class CourseCodec implements Codec<ChordMessage> {
     private final Peer unknown;
     private final PickleReader reader;
 
-    /** The request that this side has sent or received. */
+    /// The request that this side has sent or received.
     private Optional<Envelope> request = Optional.empty();
 
     private boolean isAsking;

@@ -6,13 +6,11 @@ import dsim.algorithms.chord.protocol.WireFormat;
 import dsim.codec.Codec;
 import dsim.codec.Transport;
 
-/**
- * The protocol of published nodes: a request is one pickle that names a method, and its answer is one pickle. Each
- * request has a connection of its own.
- */
+/// The protocol of published nodes: a request is one pickle that names a method, and its answer is one pickle. Each
+/// request has a connection of its own.
 record CourseTransport(WireFormat format) implements Transport<ChordMessage> {
 
-    /** Published nodes read no more bytes. */
+    /// Published nodes read no more bytes.
     static final int LIMIT = 8192;
 
     @Override

@@ -15,22 +15,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/**
- * The condition {@code clocks-agree}: all running clocks have been corrected, and show the same time, within their
- * claimed bounds and one second.
- */
+/// The condition `clocks-agree`: all running clocks have been corrected, and show the same time, within their claimed
+/// bounds and one second.
 public final class ClockAgreement implements Condition, StateSink {
 
-    /** The lab's Berkeley protocol claims no bound, and one of its dialects sends whole seconds. */
+    /// The lab's Berkeley protocol claims no bound, and one of its dialects sends whole seconds.
     public static final long TOLERANCE_NANOS = 1_000_000_000;
 
     private final ClockHistory history;
     private final ImmutableSet<Address> nodes;
     private final Map<Address, Reading> clocks;
 
-    /**
-     * Creates the condition for the nodes that have to correct their clocks. Their server or master is compared too.
-     */
+    /// Creates the condition for the nodes that have to correct their clocks. Their server or master is compared too.
     public ClockAgreement(ClockHistory history, List<Address> nodes) {
         this.history = history;
         this.nodes = ImmutableSet.copyOf(nodes);

@@ -13,11 +13,11 @@ import dsim.trace.TraceSink;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Follows the clocks of a run. Checks, metrics, answers and pictures read its parts. */
+/// Follows the clocks of a run. Checks, metrics, answers and pictures read its parts.
 public final class ClockHistory implements TraceSink {
     public static final Aggregate<ClockHistory> SHARED = new Aggregate<>(ClockHistory::new);
 
-    /** A master forgets a slave's report when their connection ends. */
+    /// A master forgets a slave's report when their connection ends.
     private static final ImmutableSet<TraceEvent.Kind> KINDS = Sets.immutableEnumSet(
             Sets.union(MessageSink.CHANGES_AND_MESSAGES, ImmutableSet.of(TraceEvent.Kind.DISCONNECT)));
 
@@ -70,21 +70,19 @@ public final class ClockHistory implements TraceSink {
         return courseRounds;
     }
 
-    /** The round that the latest event has ended, in either version of Berkeley's algorithm. */
+    /// The round that the latest event has ended, in either version of Berkeley's algorithm.
     public Optional<Round> endedRound() {
         return endedRound;
     }
 
-    /**
-     * What a running clock, as it is set now, would have shown when a master first read the clocks. An exercise on
-     * Berkeley's algorithm states all its times for that moment. Empty in a live run.
-     */
+    /// What a running clock, as it is set now, would have shown when a master first read the clocks. An exercise on
+    /// Berkeley's algorithm states all its times for that moment. Empty in a live run.
     public Optional<Instant> timeAtFirstReading(Address node) {
         return clocks.offsetNanos(node)
                 .flatMap(offset -> firstReadingNanos.map(nanos -> TraceEvent.EPOCH.plusNanos(nanos + offset)));
     }
 
-    /** When a master first read the clocks. */
+    /// When a master first read the clocks.
     public Optional<Long> firstReadingNanos() {
         return firstReadingNanos;
     }
@@ -93,7 +91,7 @@ public final class ClockHistory implements TraceSink {
         return masters.holders().contains(node);
     }
 
-    /** Whether a node has ever been an elected master. */
+    /// Whether a node has ever been an elected master.
     public boolean hasElectedMaster() {
         return hasElectedMaster;
     }

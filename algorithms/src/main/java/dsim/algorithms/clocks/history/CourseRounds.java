@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The rounds of the Berkeley lab's master. It keeps the largest round, and only counts the others. */
+/// The rounds of the Berkeley lab's master. It keeps the largest round, and only counts the others.
 public final class CourseRounds {
-    /** For each master, the differences that its slaves have reported since its last round. */
+    /// For each master, the differences that its slaves have reported since its last round.
     private final Map<Address, Map<Address, Duration>> reported = new HashMap<>();
 
-    /** For each slave of this run, the times of the rounds whose corrections are on their way, oldest first. */
+    /// For each slave of this run, the times of the rounds whose corrections are on their way, oldest first.
     private final Map<Address, Deque<Long>> underWay = new HashMap<>();
 
     private final Map<Address, Duration> applied = new HashMap<>();
@@ -31,13 +31,11 @@ public final class CourseRounds {
     private int count;
     private long lastNanos;
 
-    /**
-     * The number of a master's rounds, the time of its last round, and the number of rounds in which each slave took
-     * part.
-     */
+    /// The number of a master's rounds, the time of its last round, and the number of rounds in which each slave took
+    /// part.
     public record Attendance(int rounds, long lastNanos, Map<Address, Integer> bySlave) {}
 
-    /** Reads the next event, and returns the round that it ends, if any. */
+    /// Reads the next event, and returns the round that it ends, if any.
     public Optional<Round> follow(TraceEvent event) {
         names.on(event);
         Map<Address, Duration> reports = reported.get(event.node());
@@ -91,22 +89,22 @@ public final class CourseRounds {
         return names;
     }
 
-    /** The first of the rounds in which the most slaves took part. */
+    /// The first of the rounds in which the most slaves took part.
     public Optional<Round> largest() {
         return largest;
     }
 
-    /** Whether another round came before the {@link #largest}. */
+    /// Whether another round came before the [#largest].
     public boolean followsSmallerRound() {
         return followsSmallerRound;
     }
 
-    /** The correction that a clock has made because of the {@link #largest} round. */
+    /// The correction that a clock has made because of the [#largest] round.
     public Optional<Duration> applied(Address clock) {
         return Optional.ofNullable(applied.get(clock));
     }
 
-    /** Empty if there was no round, or if there are several masters. */
+    /// Empty if there was no round, or if there are several masters.
     public Optional<Attendance> attendance() {
         return count == 0 || reported.size() > 1
                 ? Optional.empty()

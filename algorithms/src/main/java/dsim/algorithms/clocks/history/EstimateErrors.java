@@ -28,16 +28,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/**
- * Compares each estimate of a server's clock with what that clock truly showed: {@code within-bound} and
- * {@code clock.error}. A server's clock is taken to run right while an answer is under way; its own drift then is
- * allowed for.
- */
+/// Compares each estimate of a server's clock with what that clock truly showed: `within-bound` and `clock.error`. A
+/// server's clock is taken to run right while an answer is under way; its own drift then is allowed for.
 public final class EstimateErrors implements Condition, StateSink {
 
     private static final double MILLIS = 1e6;
 
-    /** Answers that are still under way are among the latest. */
+    /// Answers that are still under way are among the latest.
     private static final int ANSWERS_MAX = 20_000;
 
     private record Attempt(Estimated estimate, long errorNanos) {}
@@ -49,7 +46,7 @@ public final class EstimateErrors implements Condition, StateSink {
     private Address node = TraceEvent.noNode();
     private long estimates;
 
-    /** The estimates that each node will use for its next correction, by the estimated clock. */
+    /// The estimates that each node will use for its next correction, by the estimated clock.
     private final Map<Address, Map<Address, Attempt>> candidates = new HashMap<>();
 
     private final Set<Address> masters = new HashSet<>();
@@ -57,18 +54,14 @@ public final class EstimateErrors implements Condition, StateSink {
     private long largest;
     private long largestBound;
 
-    /**
-     * Creates a condition.
-     *
-     * @param maxDriftPpm the largest drift that the clients allow for
-     */
+    /// Creates a condition.
+    ///
+    /// @param maxDriftPpm the largest drift that the clients allow for
     public EstimateErrors(double maxDriftPpm) {
         this(maxDriftPpm, new UncorrectedClocks(), ImmutableSet.of());
     }
 
-    /**
-     * Creates a condition that is vacuous while one of the given nodes runs with a clock that it has never corrected.
-     */
+    /// Creates a condition that is vacuous while one of the given nodes runs with a clock that it has never corrected.
     public EstimateErrors(double maxDriftPpm, UncorrectedClocks clocks, Set<Address> nodes) {
         this.uncorrected = () -> clocks.among(nodes);
         this.maxDrift = maxDriftPpm / 1e6;
@@ -109,7 +102,7 @@ public final class EstimateErrors implements Condition, StateSink {
         largestBound = Math.max(largestBound, attempt.estimate().bound().toNanos());
     }
 
-    /** A client keeps the attempt with the shortest round trip, a master the latest answer. */
+    /// A client keeps the attempt with the shortest round trip, a master the latest answer.
     private void offer(Address estimator, Attempt attempt) {
         Map<Address, Attempt> byClock = candidates.computeIfAbsent(estimator, _ -> new HashMap<>());
         Estimated estimate = attempt.estimate();
@@ -160,10 +153,8 @@ public final class EstimateErrors implements Condition, StateSink {
         return node;
     }
 
-    /**
-     * The mean error of the estimates that were used, in milliseconds; beside it the largest error and the largest
-     * bound.
-     */
+    /// The mean error of the estimates that were used, in milliseconds; beside it the largest error and the largest
+    /// bound.
     public Measurement errors() {
         double mean = usedErrors.getAverage() / MILLIS;
         return usedErrors.getCount() == 0

@@ -20,20 +20,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The estimates of other clocks from which the nodes compute their corrections. */
+/// The estimates of other clocks from which the nodes compute their corrections.
 public final class Estimates {
-    /** An estimate, and how long its reply has really travelled. A live run does not know that time. */
+    /// An estimate, and how long its reply has really travelled. A live run does not know that time.
     public record Exchange(Estimated estimate, Optional<Long> replyNanos, boolean isLive) {
         public long tripNanos() {
             return estimate.roundTrip().toNanos();
         }
 
-        /** The estimated time: T + RTT/2, with an allowance for drift. */
+        /// The estimated time: T + RTT/2, with an allowance for drift.
         public Instant result() {
             return estimate.own().plus(estimate.offset());
         }
 
-        /** The time that the client adds to T. */
+        /// The time that the client adds to T.
         public long addedNanos() {
             return Duration.between(estimate.serverClock(), result()).toNanos();
         }
@@ -41,7 +41,7 @@ public final class Estimates {
 
     private final TrueClocks clocks;
 
-    /** The exchanges of each node's present synchronization. */
+    /// The exchanges of each node's present synchronization.
     private final ListMultimap<Address, Exchange> pending = LinkedListMultimap.create();
 
     private final Map<Address, Exchange> firstUsed = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
@@ -72,19 +72,17 @@ public final class Estimates {
         }
     }
 
-    /** The number of exchanges that led to the run's latest correction. */
+    /// The number of exchanges that led to the run's latest correction.
     public int usedCount() {
         return used.size();
     }
 
-    /** The fastest exchange that led to the run's latest correction. Cristian's client follows it. */
+    /// The fastest exchange that led to the run's latest correction. Cristian's client follows it.
     public Optional<Exchange> fastestUsed() {
         return used.stream().min(Comparator.comparingLong(Exchange::tripNanos));
     }
 
-    /**
-     * The differences that led to the run's latest correction. A Berkeley master counts the last answer of each node.
-     */
+    /// The differences that led to the run's latest correction. A Berkeley master counts the last answer of each node.
     List<Difference> usedDifferences() {
         Map<Address, Difference> byClock = new LinkedHashMap<>();
         for (Exchange each : used) {
@@ -94,12 +92,12 @@ public final class Estimates {
         return ImmutableList.copyOf(byClock.values());
     }
 
-    /** The fastest exchange that led to each node's first correction. */
+    /// The fastest exchange that led to each node's first correction.
     public Map<Address, Exchange> firstUsed() {
         return Collections.unmodifiableMap(firstUsed);
     }
 
-    /** The time of each node's latest estimate. */
+    /// The time of each node's latest estimate.
     public Map<Address, Long> latestNanos() {
         return Collections.unmodifiableMap(latestNanos);
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The live nodes that poll the others: the role {@code master}, and the check {@code one-master}. */
+/// The live nodes that poll the others: the role `master`, and the check `one-master`.
 public final class Masters implements RoleTracker, Condition, StateSink {
 
     private final Set<Address> masters = new LinkedHashSet<>();

@@ -15,21 +15,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * The condition {@code server-heard}: every running client has corrected its clock in one of its last three
- * synchronizations. A client without a server still stays within its bound, because the bound grows.
- */
+/// The condition `server-heard`: every running client has corrected its clock in one of its last three
+/// synchronizations. A client without a server still stays within its bound, because the bound grows.
 public final class ServerHeard implements Condition, StateSink {
 
-    /** On a lossy network, some client misses a single synchronization most of the time. */
+    /// On a lossy network, some client misses a single synchronization most of the time.
     private static final int MISSES_MAX = 3;
 
     private final ImmutableSet<Address> clients;
 
-    /** The running clients, each with the number of its failed synchronizations in a row. */
+    /// The running clients, each with the number of its failed synchronizations in a row.
     private final Map<Address, Integer> running = new HashMap<>();
 
-    /** The clients that wait for a usable answer, each with its start or its failed synchronization. */
+    /// The clients that wait for a usable answer, each with its start or its failed synchronization.
     private final Map<Address, TraceEvent> waiting = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
 
     public ServerHeard(List<Address> clients) {

@@ -11,21 +11,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Finds the node behind each connection of a Berkeley master, which itself knows only addresses such as
- * {@code 127.0.0.1:50112}.
- */
+/// Finds the node behind each connection of a Berkeley master, which itself knows only addresses such as
+/// `127.0.0.1:50112`.
 public final class SlaveNames implements MessageSink {
 
     private final Map<String, Address> nodes = new HashMap<>();
     private final Map<Address, Address> byConnection = new HashMap<>();
 
-    /**
-     * The senders of the reports that are under way. On real sockets, only the time in a report tells who has sent it.
-     */
+    /// The senders of the reports that are under way. On real sockets, only the time in a report tells who has sent it.
     private final Map<Instant, Address> reporters = new HashMap<>();
 
-    /** The sender of the message that is being handled, if it is a node of this run. */
+    /// The sender of the message that is being handled, if it is a node of this run.
     private Optional<Address> sender = Optional.empty();
 
     @Override
@@ -50,9 +46,7 @@ public final class SlaveNames implements MessageSink {
         }
     }
 
-    /**
-     * The node that has opened a connection, or the connection's own address if the slave is not a part of this run.
-     */
+    /// The node that has opened a connection, or the connection's own address if the slave is not a part of this run.
     public Address of(Address connection) {
         return nodes.getOrDefault(connection.host(), byConnection.getOrDefault(connection, connection));
     }

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
-/** How far each clock is ahead of true time, as an observer sees it who knows the true time. */
+/// How far each clock is ahead of true time, as an observer sees it who knows the true time.
 public final class TrueClocks {
 
     public static final Comparator<Address> SCENARIO_ORDER =
@@ -30,19 +30,15 @@ public final class TrueClocks {
     private static final double MILLIS = 1e6;
     private static final long LIVE_NANOS = Duration.ofDays(3650).toNanos();
 
-    /**
-     * A clock at one moment.
-     *
-     * @param timeNanos true time since the run began
-     * @param offsetNanos how far the clock is ahead; negative: behind
-     * @param boundNanos how far the node claims to be from the clock that it follows at most; NaN: it claims nothing
-     */
+    /// A clock at one moment.
+    ///
+    /// @param timeNanos true time since the run began
+    /// @param offsetNanos how far the clock is ahead; negative: behind
+    /// @param boundNanos how far the node claims to be from the clock that it follows at most; NaN: it claims nothing
     public record Reading(long timeNanos, long offsetNanos, double boundNanos) {
 
-        /**
-         * Live, the observer has no better clock than the nodes. Clocks of simulated runs begin near
-         * {@link TraceEvent#EPOCH}.
-         */
+        /// Live, the observer has no better clock than the nodes. Clocks of simulated runs begin near
+        /// [TraceEvent#EPOCH].
         public boolean isTrueTimeKnown() {
             return Math.abs(offsetNanos) < LIVE_NANOS;
         }
@@ -63,7 +59,7 @@ public final class TrueClocks {
     private final Map<Address, Reading> first = new HashMap<>();
     private final Map<Address, Reading> running = new LinkedHashMap<>();
 
-    /** The last readings that count for the metrics. */
+    /// The last readings that count for the metrics.
     private final Map<Address, Reading> latest = new TreeMap<>(SCENARIO_ORDER);
 
     private final Map<Address, Duration> firstCorrections = new HashMap<>();
@@ -71,13 +67,13 @@ public final class TrueClocks {
     private Optional<TraceEvent> lastCorrection = Optional.empty();
     private boolean hasRestart;
 
-    /** The hosts of the clocks that others follow. */
+    /// The hosts of the clocks that others follow.
     private final Set<String> references = new HashSet<>();
 
-    /** Nodes that have restarted: their clocks do not count until they are corrected again. */
+    /// Nodes that have restarted: their clocks do not count until they are corrected again.
     private final Set<Address> restarted = new HashSet<>();
 
-    /** The number of clocks by the offset of their latest reading. */
+    /// The number of clocks by the offset of their latest reading.
     private final NavigableMap<Long, Integer> offsets = new TreeMap<>();
 
     private long skewNanosMax;
@@ -112,12 +108,12 @@ public final class TrueClocks {
         }
     }
 
-    /** The first reading of each clock. */
+    /// The first reading of each clock.
     public Map<Address, Reading> first() {
         return Collections.unmodifiableMap(first);
     }
 
-    /** The last reading of each running clock, in the order in which they started. */
+    /// The last reading of each running clock, in the order in which they started.
     public Map<Address, Reading> running() {
         return Collections.unmodifiableMap(running);
     }
@@ -130,7 +126,7 @@ public final class TrueClocks {
         return correctedAgain.contains(node);
     }
 
-    /** Whether the latest event is the first correction of its node's clock. */
+    /// Whether the latest event is the first correction of its node's clock.
     public boolean isFirstCorrection(TraceEvent event) {
         return event.subject() instanceof Corrected && !isCorrectedAgain(event.node());
     }
@@ -139,15 +135,13 @@ public final class TrueClocks {
         return lastCorrection;
     }
 
-    /**
-     * Whether {@link #skew} covers all running clocks. It leaves out live clocks, and a restarted clock until its next
-     * correction.
-     */
+    /// Whether [#skew] covers all running clocks. It leaves out live clocks, and a restarted clock until its next
+    /// correction.
     public boolean isSkewComplete() {
         return !hasRestart && running.size() == latest.size();
     }
 
-    /** How far a running clock was ahead at its last reading. Empty in a live run. */
+    /// How far a running clock was ahead at its last reading. Empty in a live run.
     public Optional<Long> offsetNanos(Address node) {
         return Optional.ofNullable(running.get(node))
                 .filter(Reading::isTrueTimeKnown)
@@ -168,12 +162,12 @@ public final class TrueClocks {
                 read.claim().map(claim -> (double) claim.bound().toNanos()).orElse(Double.NaN));
     }
 
-    /** The largest difference between two clocks, by their latest readings. */
+    /// The largest difference between two clocks, by their latest readings.
     private long skewNanos() {
         return offsets.isEmpty() ? 0 : offsets.lastKey() - offsets.firstKey();
     }
 
-    /** {@code clock.offset}: the offset of each clock at the end, and the largest absolute one. */
+    /// `clock.offset`: the offset of each clock at the end, and the largest absolute one.
     public Measurement offsets() {
         Measurement signed = byNode(Reading::offsetNanos);
         ImmutableMap.Builder<String, Double> parts = ImmutableMap.builder();
@@ -182,7 +176,7 @@ public final class TrueClocks {
                 signed.samples(), signed.value(), parts.putAll(signed.parts()).buildKeepingLast());
     }
 
-    /** {@code clock.bound}: how far each clock claims to be from another one at the end, and the largest of them. */
+    /// `clock.bound`: how far each clock claims to be from another one at the end, and the largest of them.
     public Measurement bounds() {
         return byNode(Reading::boundNanos)
                 .without(Iterables.filter(
@@ -205,10 +199,8 @@ public final class TrueClocks {
                 : Measurement.of(latest.size(), largest.getAsDouble(), parts.buildOrThrow());
     }
 
-    /**
-     * {@code clock.skew}: the largest difference between two clocks since the last one was corrected for the first
-     * time, and the difference at the end.
-     */
+    /// `clock.skew`: the largest difference between two clocks since the last one was corrected for the first time, and
+    /// the difference at the end.
     public Measurement skew() {
         return latest.size() < 2
                 ? Measurement.NONE
@@ -218,10 +210,8 @@ public final class TrueClocks {
                         ImmutableMap.of("largest", skewNanosMax / MILLIS, "end", skewNanos() / MILLIS));
     }
 
-    /**
-     * Whether the clocks show an exercise's times of day. No clock is near the true time then, so errors against it
-     * would say nothing.
-     */
+    /// Whether the clocks show an exercise's times of day. No clock is near the true time then, so errors against it
+    /// would say nothing.
     public boolean showTimesOfDay() {
         return !first.isEmpty()
                 && first.values().stream()

@@ -17,21 +17,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Tracks the running nodes that have never corrected their clocks, or will never do so again. A caller asks about the
- * nodes that should have done so.
- */
+/// Tracks the running nodes that have never corrected their clocks, or will never do so again. A caller asks about the
+/// nodes that should have done so.
 public final class UncorrectedClocks {
     private static final int NAMES_MAX = 4;
 
     private final Set<Address> corrected = new HashSet<>();
 
-    /** Why a node is still waiting, as a clause, and the event that shows it. */
+    /// Why a node is still waiting, as a clause, and the event that shows it.
     private record Obstacle(String reason, TraceEvent event) {}
 
     private final Map<Address, Obstacle> waiting = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
 
-    /** The running slaves that have lost their master after a correction. */
+    /// The running slaves that have lost their master after a correction.
     private final Set<Address> abandoned = new TreeSet<>(TrueClocks.SCENARIO_ORDER);
 
     void on(TraceEvent event) {
@@ -64,7 +62,7 @@ public final class UncorrectedClocks {
         waiting.put(event.node(), new Obstacle(reason, event.copy()));
     }
 
-    /** The event that shows why the first clock is not corrected. */
+    /// The event that shows why the first clock is not corrected.
     Optional<TraceEvent> firstObstacle(Set<Address> nodes) {
         return Maps.filterKeys(waiting, nodes::contains).values().stream()
                 .findFirst()
@@ -75,7 +73,7 @@ public final class UncorrectedClocks {
         return waiting.keySet().stream().filter(nodes::contains).collect(ImmutableList.toImmutableList());
     }
 
-    /** A sentence about the slaves that have lost their master after a correction; empty if there are none. */
+    /// A sentence about the slaves that have lost their master after a correction; empty if there are none.
     public String abandonedInWords() {
         List<String> names = abandoned.stream().map(Address::host).toList();
         return names.isEmpty()
@@ -84,10 +82,8 @@ public final class UncorrectedClocks {
                         + ": a slave connects only once, so nothing would correct a drift any more.";
     }
 
-    /**
-     * Names the clocks in a clause, with their reason if they share one. Empty if all running clocks have been
-     * corrected.
-     */
+    /// Names the clocks in a clause, with their reason if they share one. Empty if all running clocks have been
+    /// corrected.
     public Optional<String> inWords(Set<Address> nodes) {
         List<String> names = among(nodes).stream().map(Address::host).toList();
         if (names.isEmpty()) {

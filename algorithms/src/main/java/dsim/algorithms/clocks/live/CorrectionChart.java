@@ -10,16 +10,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The chart of a live command: how its corrections would move the clock. */
+/// The chart of a live command: how its corrections would move the clock.
 final class CorrectionChart {
 
-    /** A command may run for weeks. Beyond this many corrections, each one replaces the one before it. */
+    /// A command may run for weeks. Beyond this many corrections, each one replaces the one before it.
     private static final int CORRECTIONS_MAX = 10_000;
 
     private final List<Double> seconds = new ArrayList<>(List.of(0.0));
     private final List<Duration> totals = new ArrayList<>(List.of(Duration.ZERO));
 
-    /** Adds a correction, as the sum of all corrections so far. */
+    /// Adds a correction, as the sum of all corrections so far.
     void add(long atNanos, Duration total) {
         if (seconds.size() > CORRECTIONS_MAX) {
             seconds.remove(CORRECTIONS_MAX);

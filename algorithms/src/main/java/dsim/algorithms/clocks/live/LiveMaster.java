@@ -20,10 +20,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Reports how far the slaves of {@code serve berkeley} were from the master's clock, and how the master has computed
- * their corrections.
- */
+/// Reports how far the slaves of `serve berkeley` were from the master's clock, and how the master has computed their
+/// corrections.
 public final class LiveMaster implements AdvisingObserver {
 
     private static final int SLAVES_MAX = 1000;
@@ -40,7 +38,7 @@ public final class LiveMaster implements AdvisingObserver {
         this.config = config;
     }
 
-    /** A slave that has to be asked is silent for up to one round. The second round leaves time for its answer. */
+    /// A slave that has to be asked is silent for up to one round. The second round leaves time for its answer.
     @Override
     public Duration longestRound() {
         return config.format().dialect() == CourseFormat.Dialect.ASK

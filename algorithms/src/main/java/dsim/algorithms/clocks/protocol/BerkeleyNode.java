@@ -24,27 +24,25 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Keeps the clocks of a group together by Berkeley's algorithm: a master polls all clocks, averages those that are
- * close to each other and sends each node its correction.
- *
- * <p>Source: R. Gusella, S. Zatti, <i>The Accuracy of the Clock Synchronization Achieved by TEMPO in Berkeley UNIX
- * 4.3BSD</i>, IEEE Trans. Software Engineering 15(7), 1989. If the master is silent, the node whose timer fires first
- * becomes a candidate; it is the next master unless another node refuses. Departure: a master that meets another one
- * with a lower address gives way.
- */
+/// Keeps the clocks of a group together by Berkeley's algorithm: a master polls all clocks, averages those that are
+/// close to each other and sends each node its correction.
+///
+/// Source: R. Gusella, S. Zatti, _The Accuracy of the Clock Synchronization Achieved by TEMPO in Berkeley UNIX 4.3BSD_,
+/// IEEE Trans. Software Engineering 15(7), 1989. If the master is silent, the node whose timer fires first becomes a
+/// candidate; it is the next master unless another node refuses. Departure: a master that meets another one with a
+/// lower address gives way.
 public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.Timer> {
 
     public enum Timer {
         ROUND,
-        /** The master has waited long enough for the answers of a round. */
+        /// The master has waited long enough for the answers of a round.
         ANSWER_TIMEOUT,
-        /** A node has heard nothing from its master. */
+        /// A node has heard nothing from its master.
         MASTER_TIMEOUT,
-        /** No node has refused a candidate. */
+        /// No node has refused a candidate.
         CANDIDACY_OVER,
         SAMPLE,
-        /** Time for the next small step of a correction. */
+        /// Time for the next small step of a correction.
         SLEW
     }
 
@@ -80,7 +78,7 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
             }
         }
 
-        /** How long a silent master counts as alive: two rounds and the answers. */
+        /// How long a silent master counts as alive: two rounds and the answers.
         Duration masterWithin() {
             return every.multipliedBy(2).plus(answerWithin);
         }
@@ -91,7 +89,7 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
     private final ImmutableList<Address> nodes;
     private final ClockDiscipline<Timer> clock;
 
-    /** The answers of the present round; a master that has averaged waits for the next one. */
+    /// The answers of the present round; a master that has averaged waits for the next one.
     private final Map<Address, Estimated> answers = new LinkedHashMap<>();
 
     private boolean isMaster;
@@ -100,9 +98,7 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
     private long round;
     private Duration polledAt = Duration.ZERO;
 
-    /**
-     * The report that the master has not answered yet. The answer removes it, so that each correction is applied once.
-     */
+    /// The report that the master has not answered yet. The answer removes it, so that each correction is applied once.
     private Optional<Reported> reported = Optional.empty();
 
     private record Reported(Address master, long round, Duration at) {}
@@ -115,10 +111,8 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
         this.clock = new ClockDiscipline<>(context, config.adjust(), Timer.SAMPLE, Timer.SLEW);
     }
 
-    /**
-     * Makes the first node of the scenario the first master. All other nodes, and a node that restarts, wait for a
-     * master.
-     */
+    /// Makes the first node of the scenario the first master. All other nodes, and a node that restarts, wait for a
+    /// master.
     @Override
     public void onStart() {
         clock.sample();
@@ -221,7 +215,7 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
         }
     }
 
-    /** Ends a round: corrects all clocks that answered, and the master's own. */
+    /// Ends a round: corrects all clocks that answered, and the master's own.
     private void average() {
         context.cancelTimer(Timer.ANSWER_TIMEOUT);
         isPolling = false;

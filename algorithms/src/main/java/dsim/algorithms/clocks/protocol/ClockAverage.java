@@ -4,22 +4,20 @@ import com.google.common.collect.ImmutableList;
 import java.time.Duration;
 import java.util.Collection;
 
-/** The average of Berkeley's algorithm. */
+/// The average of Berkeley's algorithm.
 public final class ClockAverage {
 
     private ClockAverage() {}
 
-    /**
-     * Returns the average of the largest group of clocks that are at most {@code gamma} apart. If two groups have the
-     * same size, the group with the earlier clocks counts.
-     *
-     * @param offsets how far each clock is ahead of the master's; at least one
-     */
+    /// Returns the average of the largest group of clocks that are at most `gamma` apart. If two groups have the same
+    /// size, the group with the earlier clocks counts.
+    ///
+    /// @param offsets how far each clock is ahead of the master's; at least one
     static Duration of(Collection<Duration> offsets, Duration gamma) {
         return mean(included(offsets, gamma));
     }
 
-    /** The offsets that count for the average, in ascending order. */
+    /// The offsets that count for the average, in ascending order.
     public static ImmutableList<Duration> included(Collection<Duration> offsets, Duration gamma) {
         ImmutableList<Duration> sorted = ImmutableList.sortedCopyOf(offsets);
         ImmutableList<Duration> largest = ImmutableList.of();

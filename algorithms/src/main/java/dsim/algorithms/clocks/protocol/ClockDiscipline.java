@@ -8,15 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * Corrects a node's clock. Once a second it reports what the clock shows, and how close it claims to be to the clock
- * that it follows.
- *
- * @param <T> the timers of the algorithm
- */
+/// Corrects a node's clock. Once a second it reports what the clock shows, and how close it claims to be to the clock
+/// that it follows.
+///
+/// @param <T> the timers of the algorithm
 final class ClockDiscipline<T> {
 
-    /** How often clocks are reported. */
+    /// How often clocks are reported.
     static final Duration SAMPLE = Duration.ofSeconds(1);
 
     private static final Duration SLEW_STEP = Duration.ofMillis(100);
@@ -32,7 +30,7 @@ final class ClockDiscipline<T> {
     private Duration claimedAt = Duration.ZERO;
     private double maxDrift;
 
-    /** Call {@link #sample} when {@code sampleTimer} fires, and {@link #slew} when {@code slewTimer} fires. */
+    /// Call [#sample] when `sampleTimer` fires, and [#slew] when `slewTimer` fires.
     ClockDiscipline(Context<?, T> context, Adjustment adjustment, T sampleTimer, T slewTimer) {
         this.context = context;
         this.adjustment = adjustment;
@@ -40,38 +38,36 @@ final class ClockDiscipline<T> {
         this.slewTimer = slewTimer;
     }
 
-    /** Reports the clock, now and every second. */
+    /// Reports the clock, now and every second.
     void sample() {
         read();
         context.setTimer(sampleTimer, SAMPLE);
     }
 
-    /** Reads and reports the clock. */
+    /// Reads and reports the clock.
     Instant read() {
         Instant now = context.now();
         context.emit(new ClockRead(now, claim.map(this::present)));
         return now;
     }
 
-    /** A claim grows while both clocks drift, and by what has not been corrected yet. */
+    /// A claim grows while both clocks drift, and by what has not been corrected yet.
     private Claim present(Claim made) {
         double drift = 2 * maxDrift * context.uptime().minus(claimedAt).toNanos();
         return new Claim(made.other(), made.bound().plus(remaining.abs()).plusNanos((long) StrictMath.ceil(drift)));
     }
 
-    /** Corrects the clock, which claims nothing from now on. */
+    /// Corrects the clock, which claims nothing from now on.
     void correct(Duration by) {
         claim = Optional.empty();
         adjust(by);
     }
 
-    /**
-     * Corrects the clock by an estimate of another one.
-     *
-     * @param estimate how close the clock then is to the other clock
-     * @param madeAt the node's uptime when the other clock was estimated
-     * @param maxDriftPpm the largest drift of either clock
-     */
+    /// Corrects the clock by an estimate of another one.
+    ///
+    /// @param estimate how close the clock then is to the other clock
+    /// @param madeAt the node's uptime when the other clock was estimated
+    /// @param maxDriftPpm the largest drift of either clock
     void follow(Duration by, Claim estimate, Duration madeAt, double maxDriftPpm) {
         claim = Optional.of(estimate);
         claimedAt = madeAt;
@@ -79,7 +75,7 @@ final class ClockDiscipline<T> {
         adjust(by);
     }
 
-    /** A correction that is under way is replaced. */
+    /// A correction that is under way is replaced.
     private void adjust(Duration by) {
         context.emit(new Corrected(by));
         remaining = by;
@@ -94,7 +90,7 @@ final class ClockDiscipline<T> {
         read();
     }
 
-    /** Makes the next small step of a correction. */
+    /// Makes the next small step of a correction.
     void slew() {
         Duration most = SLEW_STEP.dividedBy(SLEW_SHARE);
         Duration fullStep = remaining.isNegative() ? most.negated() : most;

@@ -14,30 +14,28 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * One slave as the {@link CourseMaster} knows it. The course's messages carry no round number, so this class also
- * recognizes a report that has crossed its correction, and a program that ignores its corrections.
- */
+/// One slave as the [CourseMaster] knows it. The course's messages carry no round number, so this class also recognizes
+/// a report that has crossed its correction, and a program that ignores its corrections.
 final class ConnectedSlave {
     private static final Duration NOTICEABLE = Duration.ofSeconds(1);
     private static final String CROSSED = "its report does not show the last correction yet";
 
-    /** No clock gains more than a tenth of the time that passes. */
+    /// No clock gains more than a tenth of the time that passes.
     private static final int DRIFT_SHARE = 10;
 
-    /** A time of day on some clock, and the master's uptime at that moment. */
+    /// A time of day on some clock, and the master's uptime at that moment.
     private record ClockTime(Instant time, Duration at) {
 
         ClockTime plus(Duration shift) {
             return new ClockTime(time.plus(shift), at);
         }
 
-        /** How far another clock is ahead of this clock. */
+        /// How far another clock is ahead of this clock.
         Duration until(ClockTime other) {
             return Duration.between(time, other.time).minus(other.at.minus(at));
         }
 
-        /** Whether a clock that was set to this time can have shown a reading by now. */
+        /// Whether a clock that was set to this time can have shown a reading by now.
         boolean explains(Instant reading, Duration uptime) {
             Duration since = uptime.minus(at);
             return !reading.isBefore(time) && !reading.isAfter(time.plus(since).plus(since.dividedBy(DRIFT_SHARE)));
@@ -51,27 +49,27 @@ final class ConnectedSlave {
 
     private Duration offset = Duration.ZERO;
 
-    /** The slave's clock, by its last report that counted. */
+    /// The slave's clock, by its last report that counted.
     private ClockTime reported = new ClockTime(Instant.EPOCH, Duration.ZERO);
 
-    /** The master's clock in its last question. */
+    /// The master's clock in its last question.
     private ClockTime asked = reported;
 
-    /** The correction that was sent since the last report. */
+    /// The correction that was sent since the last report.
     private Duration correction = Duration.ZERO;
 
-    /** How many corrections the slave has ignored. Once may be a report that was under way. */
+    /// How many corrections the slave has ignored. Once may be a report that was under way.
     private int ignored;
 
-    /** The time that was sent, until a report shows that it has arrived. */
+    /// The time that was sent, until a report shows that it has arrived.
     private Optional<ClockTime> unconfirmed = Optional.empty();
 
-    /** Whether a report was discarded since the slave last confirmed a time. */
+    /// Whether a report was discarded since the slave last confirmed a time.
     private boolean isExcused;
 
     private int openQuestions;
 
-    /** The open questions that were asked before a correction. TCP keeps the order, so their answers arrive first. */
+    /// The open questions that were asked before a correction. TCP keeps the order, so their answers arrive first.
     private int outdatedQuestions;
 
     ConnectedSlave(Address address, CourseMaster.Config config, Context<CourseMessage, ?> context) {
@@ -81,7 +79,7 @@ final class ConnectedSlave {
         this.context = context;
     }
 
-    /** How far the slave's clock was ahead of the master's clock, by its last report that counted. */
+    /// How far the slave's clock was ahead of the master's clock, by its last report that counted.
     Duration offset() {
         return offset;
     }
@@ -92,7 +90,7 @@ final class ConnectedSlave {
         context.send(address, new AskOffset(asked.time()));
     }
 
-    /** Takes the answer to a question, and returns whether it counts. */
+    /// Takes the answer to a question, and returns whether it counts.
     boolean acceptAnswer(Duration answer) {
         openQuestions = Math.max(0, openQuestions - 1);
         if (outdatedQuestions > 0) {
@@ -104,11 +102,9 @@ final class ConnectedSlave {
         return true;
     }
 
-    /**
-     * Takes a reading of the slave's clock, and returns whether it counts. A report that crosses its correction repeats
-     * a difference that the last round has counted. If further reports lack the correction too, the slave has not
-     * applied it, and they count.
-     */
+    /// Takes a reading of the slave's clock, and returns whether it counts. A report that crosses its correction
+    /// repeats a difference that the last round has counted. If further reports lack the correction too, the slave has
+    /// not applied it, and they count.
     boolean acceptReport(Instant reading) {
         if (unconfirmed.isEmpty() || unconfirmed.get().explains(reading, context.uptime())) {
             unconfirmed = Optional.empty();
@@ -138,10 +134,8 @@ final class ConnectedSlave {
         correction = Duration.ZERO;
     }
 
-    /**
-     * Whether the clock approaches its target at half the speed of a slewing clock or faster. Answers in whole seconds
-     * cannot show this.
-     */
+    /// Whether the clock approaches its target at half the speed of a slewing clock or faster. Answers in whole seconds
+    /// cannot show this.
     private boolean isApproaching(Duration missing, Duration elapsed) {
         Duration progress = correction.abs().minus(missing.abs());
         return judgesBySlavesClock
@@ -149,7 +143,7 @@ final class ConnectedSlave {
                 && progress.compareTo(elapsed.dividedBy(2 * DRIFT_SHARE)) > 0;
     }
 
-    /** Tells the slave to move its clock to the average, which is given as an offset from the master's clock. */
+    /// Tells the slave to move its clock to the average, which is given as an offset from the master's clock.
     void correctTo(Duration mean) {
         correction = mean.minus(offset);
         context.send(
@@ -159,7 +153,7 @@ final class ConnectedSlave {
                         : new SetTo(context.now().plus(mean)));
     }
 
-    /** Prepares to discard the reports that are under way while the slave is corrected to an average. */
+    /// Prepares to discard the reports that are under way while the slave is corrected to an average.
     void expectCrossingReports(Duration mean) {
         if (dialect == CourseFormat.Dialect.REPORT) {
             unconfirmed = Optional.of(new ClockTime(context.now().plus(mean), context.uptime()));

@@ -24,27 +24,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The master of a course's Berkeley lab: slaves connect to it, and it sends each the average time. */
+/// The master of a course's Berkeley lab: slaves connect to it, and it sends each the average time.
 public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Timer> {
 
     public enum Timer {
         ROUND,
-        /**
-         * Time to ask the slaves, in the second dialect. It comes half a round after the correction, because the
-         * course's programs would otherwise read both messages as one.
-         */
+        /// Time to ask the slaves, in the second dialect. It comes half a round after the correction, because the
+        /// course's programs would otherwise read both messages as one.
         ASK,
         SAMPLE,
-        /** Time for the next small step of a correction. */
+        /// Time for the next small step of a correction.
         SLEW
     }
 
     public enum Average {
-        /** The average of all clocks. The master follows it too. */
+        /// The average of all clocks. The master follows it too.
         CORRECT,
-        /** The average of the slaves: published programs forget the master's own clock, which stays as it is. */
+        /// The average of the slaves: published programs forget the master's own clock, which stays as it is.
         MASTER_LEFT_OUT,
-        /** As before, and subtracted where it should be added: the most common published program. */
+        /// As before, and subtracted where it should be added: the most common published program.
         SIGN_REVERSED
     }
 
@@ -72,7 +70,7 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
     private final ClockDiscipline<Timer> clock;
     private final Map<Address, ConnectedSlave> slaves = new LinkedHashMap<>();
 
-    /** The slaves whose offsets count in the next round, in the order of their reports. */
+    /// The slaves whose offsets count in the next round, in the order of their reports.
     private final Set<ConnectedSlave> reported = new LinkedHashSet<>();
 
     public CourseMaster(GroupContext<Config> group, Context<CourseMessage, Timer> context) {
@@ -81,10 +79,8 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
         this.clock = new ClockDiscipline<>(context, config.adjust(), Timer.SAMPLE, Timer.SLEW);
     }
 
-    /**
-     * Starts the first round after half a period. Rounds then fall between the reports of slaves that start with the
-     * master, so no report is still on its way when the master averages.
-     */
+    /// Starts the first round after half a period. Rounds then fall between the reports of slaves that start with the
+    /// master, so no report is still on its way when the master averages.
     @Override
     public void onStart() {
         clock.sample();
@@ -109,7 +105,7 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
         }
     }
 
-    /** The slave at an address. A new slave is registered. */
+    /// The slave at an address. A new slave is registered.
     private ConnectedSlave slave(Address address) {
         return slaves.computeIfAbsent(address, _ -> new ConnectedSlave(address, config, context));
     }

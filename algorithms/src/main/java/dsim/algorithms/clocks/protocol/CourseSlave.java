@@ -22,20 +22,18 @@ import dsim.algorithms.clocks.wire.CourseMessage.SetTo;
 import java.time.Duration;
 import java.time.Instant;
 
-/**
- * A slave of a course's Berkeley lab: it connects to the master, reports its clock and applies the correction that it
- * receives.
- */
+/// A slave of a course's Berkeley lab: it connects to the master, reports its clock and applies the correction that it
+/// receives.
 public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer> {
 
     public enum Timer {
-        /** Time to report the clock to the master. */
+        /// Time to report the clock to the master.
         REPORT,
-        /** Time to report the clock to the observer. */
+        /// Time to report the clock to the observer.
         SAMPLE,
-        /** Time for the next small step of a correction. */
+        /// Time for the next small step of a correction.
         SLEW,
-        /** Time to call a master in another process again, which may have been started meanwhile. */
+        /// Time to call a master in another process again, which may have been started meanwhile.
         RECONNECT
     }
 

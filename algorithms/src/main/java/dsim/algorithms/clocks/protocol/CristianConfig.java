@@ -10,7 +10,7 @@ import dsim.algorithms.clocks.wire.TimeFormat;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The parameters of a {@link CristianClient}. */
+/// The parameters of a [CristianClient].
 public record CristianConfig(
         @Param(value = "the time server", byDefault = "server", position = 1)
         Address server,
@@ -66,7 +66,7 @@ public record CristianConfig(
 
     public enum Bug {
         NONE,
-        /** A late answer is taken for the answer to the present request. */
+        /// A late answer is taken for the answer to the present request.
         LATE_ANSWER
     }
 

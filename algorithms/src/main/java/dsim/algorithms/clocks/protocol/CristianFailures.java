@@ -6,7 +6,7 @@ import dsim.algorithms.clocks.protocol.ClockObservation.NoEstimate;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Says why a {@link CristianClient} got no time. The texts are part of events, so stored digests cover them. */
+/// Says why a [CristianClient] got no time. The texts are part of events, so stored digests cover them.
 final class CristianFailures {
 
     private CristianFailures() {}
@@ -19,7 +19,7 @@ final class CristianFailures {
         };
     }
 
-    /** An answer takes about as long as {@code handshake}. If less time was left, the timeout is to blame. */
+    /// An answer takes about as long as `handshake`. If less time was left, the timeout is to blame.
     static String ofTimeout(CristianConfig config, boolean isConnecting, Duration handshake) {
         String within = " within " + config.answerWithin().toMillis() + " ms";
         if (isConnecting) {

@@ -3,42 +3,36 @@ package dsim.algorithms.clocks.protocol;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Tells from a slave's corrections whether its master subtracts the average where it should add it.
- *
- * <p>Such a master overshoots in every round, so each correction follows from the earlier corrections. A correct master
- * also reverses its corrections when slaves join, but by unrelated amounts. So a master is suspicious if four
- * corrections follow one of two patterns:
- *
- * <ul>
- *   <li>Each correction is the previous correction times the same negative factor. The factor is −1 if all slaves set
- *       their clocks.
- *   <li>Each correction undoes the same weighted mean of the previous two corrections. This happens if some reports
- *       arrive a round late.
- * </ul>
- */
+/// Tells from a slave's corrections whether its master subtracts the average where it should add it.
+///
+/// Such a master overshoots in every round, so each correction follows from the earlier corrections. A correct master
+/// also reverses its corrections when slaves join, but by unrelated amounts. So a master is suspicious if four
+/// corrections follow one of two patterns:
+///
+/// - Each correction is the previous correction times the same negative factor. The factor is −1 if all slaves set
+///   their clocks.
+/// - Each correction undoes the same weighted mean of the previous two corrections. This happens if some reports arrive
+///   a round late.
 final class SwingDetector {
 
     private static final String WRONG_SIGN = "subtracts the average where it should add it";
 
-    /** Outdated reports also make the clocks of a master with the right sign swing, but that swing always dies out. */
+    /// Outdated reports also make the clocks of a master with the right sign swing, but that swing always dies out.
     private static final String WRONG_SIGN_OR_OUTDATED = WRONG_SIGN + ", or averages outdated reports";
 
     private static final double NOTICEABLE_SECONDS = 1;
     private static final int ROUNDS_SUSPICIOUS = 4;
     private static final int FORMER_REVERSALS_SUSPICIOUS = 2;
 
-    /**
-     * By what share a factor may differ from the previous factor. Delays and rounding to whole seconds blur the
-     * factors.
-     */
+    /// By what share a factor may differ from the previous factor. Delays and rounding to whole seconds blur the
+    /// factors.
     private static final double FACTOR_TOLERANCE = 0.15;
 
     private static final double WEIGHT_TOLERANCE = 0.03;
 
     private final boolean needsSteadySwing;
 
-    /** The last two corrections, in seconds. */
+    /// The last two corrections, in seconds.
     private double last;
 
     private double beforeLast;
@@ -49,20 +43,18 @@ final class SwingDetector {
     private boolean hasReported;
     private boolean hasSuspected;
 
-    /**
-     * Creates a detector. Without {@code needsSteadySwing}, any two reversals are suspicious, as in the recordings of
-     * earlier releases.
-     */
+    /// Creates a detector. Without `needsSteadySwing`, any two reversals are suspicious, as in the recordings of
+    /// earlier releases.
     SwingDetector(boolean needsSteadySwing) {
         this.needsSteadySwing = needsSteadySwing;
     }
 
-    /** Notes that the slave has told the master its clock. */
+    /// Notes that the slave has told the master its clock.
     void onReport() {
         hasReported = true;
     }
 
-    /** Takes the next correction, and returns what the master probably does wrong, if this correction reveals it. */
+    /// Takes the next correction, and returns what the master probably does wrong, if this correction reveals it.
     Optional<String> onCorrection(Duration by) {
         double correction = by.getSeconds() + by.getNano() / 1e9;
         if (!needsSteadySwing) {
@@ -95,10 +87,8 @@ final class SwingDetector {
         lastFactor = factor;
     }
 
-    /**
-     * Solves {@code −correction = weight × last + (1 − weight) × beforeLast}. The weight is the share of the reports
-     * that are on time.
-     */
+    /// Solves `−correction = weight × last + (1 − weight) × beforeLast`. The weight is the share of the reports that
+    /// are on time.
     private void countUndoing(double correction) {
         double weight = (correction + beforeLast) / (beforeLast - last);
         boolean isMean =

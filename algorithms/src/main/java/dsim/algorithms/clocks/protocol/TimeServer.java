@@ -20,19 +20,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Answers each request with what its clock shows.
- *
- * <p>{@code serve clock --dialect epoch} answers any request with the seconds since 1970. If a client connects and
- * sends nothing, the server answers after 200 ms. Its answer contains the time that its clock showed halfway through
- * this wait, so the client still gets the right result by adding half of the round trip.
- */
+/// Answers each request with what its clock shows.
+///
+/// `serve clock --dialect epoch` answers any request with the seconds since 1970. If a client connects and sends
+/// nothing, the server answers after 200 ms. Its answer contains the time that its clock showed halfway through this
+/// wait, so the client still gets the right result by adding half of the round trip.
 public final class TimeServer implements Actor<CristianMessage, TimeServer.Timer> {
 
     public enum Timer {
         SAMPLE,
 
-        /** The client that has been silent longest gets the time without a request. */
+        /// The client that has been silent longest gets the time without a request.
         NO_REQUEST
     }
 
@@ -60,7 +58,7 @@ public final class TimeServer implements Actor<CristianMessage, TimeServer.Timer
     private final Config config;
     private final Context<CristianMessage, Timer> context;
 
-    /** Since when clients are connected without a request, by uptime; the earliest first. */
+    /// Since when clients are connected without a request, by uptime; the earliest first.
     private final Map<Address, Duration> silent = new LinkedHashMap<>();
 
     public TimeServer(GroupContext<Config> group, Context<CristianMessage, Timer> context) {
@@ -95,7 +93,7 @@ public final class TimeServer implements Actor<CristianMessage, TimeServer.Timer
         context.close(client);
     }
 
-    /** A client adds half of its round trip, which includes the wait. So it gets the time at the middle of the wait. */
+    /// A client adds half of its round trip, which includes the wait. So it gets the time at the middle of the wait.
     private void answerSilent() {
         Duration patience = config.unaskedAfter().orElseThrow();
         for (Map.Entry<Address, Duration> client : ImmutableMap.copyOf(silent).entrySet()) {

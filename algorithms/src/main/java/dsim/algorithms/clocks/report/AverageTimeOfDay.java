@@ -15,16 +15,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Shows the first round of Berkeley's algorithm as an exercise does: in times of day, at the moment when the master
- * reads the clocks.
- */
+/// Shows the first round of Berkeley's algorithm as an exercise does: in times of day, at the moment when the master
+/// reads the clocks.
 final class AverageTimeOfDay implements MessageSink {
     private final ClockHistory history;
     private final ClockTerms terms;
     private Optional<FirstRound> first = Optional.empty();
 
-    /** The first round, and the time that its master's clock showed. */
+    /// The first round, and the time that its master's clock showed.
     private record FirstRound(Round round, Instant master) {}
 
     AverageTimeOfDay(ClockHistory history, ClockTerms terms) {
@@ -41,11 +39,9 @@ final class AverageTimeOfDay implements MessageSink {
         }
     }
 
-    /**
-     * Empty if no round has ended.
-     *
-     * @param agreeAtEnd whether the running clocks agree at the end
-     */
+    /// Empty if no round has ended.
+    ///
+    /// @param agreeAtEnd whether the running clocks agree at the end
     Optional<Answer> answer(boolean agreeAtEnd) {
         return first.map(
                 round -> Emphasis.CONCLUSION.of(conclusion(round, agreeAtEnd)).showing(table(round)));

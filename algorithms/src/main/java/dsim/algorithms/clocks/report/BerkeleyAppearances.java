@@ -16,9 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Adds a sketch of the first round to {@link ClockAppearances}. The small corrections of later rounds get no chapters.
- */
+/// Adds a sketch of the first round to [ClockAppearances]. The small corrections of later rounds get no chapters.
 public final class BerkeleyAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private final ClockAppearances clocks;

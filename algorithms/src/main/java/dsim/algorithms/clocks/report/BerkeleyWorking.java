@@ -17,11 +17,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/**
- * Shows how the lab's master has computed its largest round.
- *
- * @param withSign writes a difference that is given in nanoseconds
- */
+/// Shows how the lab's master has computed its largest round.
+///
+/// @param withSign writes a difference that is given in nanoseconds
 public record BerkeleyWorking(CourseRounds rounds, LongFunction<String> withSign) {
     public BerkeleyWorking(CourseRounds rounds) {
         this(rounds, ClockText::signed);
@@ -31,7 +29,7 @@ public record BerkeleyWorking(CourseRounds rounds, LongFunction<String> withSign
         return rounds.largest().isPresent();
     }
 
-    /** A row for each clock of the round, the master's first. */
+    /// A row for each clock of the round, the master's first.
     public Table.Columns<Difference> columns() {
         List<Difference> rows = rounds.largest().map(Round::differences).orElse(ImmutableList.of());
         Function<Difference, Duration> correction =
@@ -44,12 +42,10 @@ public record BerkeleyWorking(CourseRounds rounds, LongFunction<String> withSign
                 .numbers("", "correction", row -> signed(correction.apply(row)));
     }
 
-    /**
-     * The {@link #columns}, and how far each clock has really moved. A slave sets its clock to a time that has aged on
-     * its way, so it does not move by the textbook's correction.
-     *
-     * @param fixed the nodes that never change their clocks
-     */
+    /// The [#columns], and how far each clock has really moved. A slave sets its clock to a time that has aged on its
+    /// way, so it does not move by the textbook's correction.
+    ///
+    /// @param fixed the nodes that never change their clocks
     Table.Columns<Difference> columnsWithMoves(Set<Address> fixed) {
         Function<Difference, Optional<Duration>> move =
                 row -> rounds.applied(row.clock()).map(by -> fixed.contains(row.clock()) ? Duration.ZERO : by);
@@ -69,7 +65,7 @@ public record BerkeleyWorking(CourseRounds rounds, LongFunction<String> withSign
                         + ". Each correction is this average minus the clock's difference." + earlier);
     }
 
-    /** Counts the rounds, and names the slave that has missed the most. */
+    /// Counts the rounds, and names the slave that has missed the most.
     Optional<String> attendanceInWords() {
         return rounds.attendance().map(BerkeleyWorking::inWords);
     }

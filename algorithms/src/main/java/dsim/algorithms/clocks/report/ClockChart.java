@@ -22,13 +22,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
-/** A chart of how far each clock truly is from the correct time, and how far off its node claims to be at most. */
+/// A chart of how far each clock truly is from the correct time, and how far off its node claims to be at most.
 public final class ClockChart implements ReportObserver, MessageSink {
 
-    /** The maximum number of lines that remain distinguishable. */
+    /// The maximum number of lines that remain distinguishable.
     static final int CLOCKS_MAX = 5;
 
-    /** More readings of a clock than these are closer than a pixel. */
+    /// More readings of a clock than these are closer than a pixel.
     private static final int READINGS_MAX = 1500;
 
     private static final double MILLIS = 1e6;
@@ -52,10 +52,8 @@ public final class ClockChart implements ReportObserver, MessageSink {
         }
     }
 
-    /**
-     * Errors before the first correction of a clock are too large for one picture with the bounds, so the chart begins
-     * there.
-     */
+    /// Errors before the first correction of a clock are too large for one picture with the bounds, so the chart begins
+    /// there.
     private void restart(TraceEvent event) {
         clocks.remove(event.node());
         for (List<Reading> readings : Iterables.limit(clocks.values(), CLOCKS_MAX)) {
@@ -65,7 +63,7 @@ public final class ClockChart implements ReportObserver, MessageSink {
         }
     }
 
-    /** Adds a reading, and removes every second reading if there are too many. */
+    /// Adds a reading, and removes every second reading if there are too many.
     static void add(Reading reading, List<Reading> readings) {
         readings.add(reading);
         if (readings.size() <= READINGS_MAX) {

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Describes a run in sentences. */
+/// Describes a run in sentences.
 public final class ClockNarration {
 
     public static final Sentences SENTENCES = new Sentences()
@@ -59,10 +59,8 @@ public final class ClockNarration {
 
     private ClockNarration() {}
 
-    /**
-     * The narration of the lab's master, which names its slaves by their nodes. Its own correction is the average of a
-     * round.
-     */
+    /// The narration of the lab's master, which names its slaves by their nodes. Its own correction is the average of a
+    /// round.
     public static Function<TraceEvent, Optional<String>> ofCourseMaster() {
         SlaveNames names = new SlaveNames();
         return event -> {
@@ -77,10 +75,8 @@ public final class ClockNarration {
         };
     }
 
-    /**
-     * The narration of Cristian's client. It is silent about the messages, because printing would lengthen a live round
-     * trip.
-     */
+    /// The narration of Cristian's client. It is silent about the messages, because printing would lengthen a live
+    /// round trip.
     public static Function<TraceEvent, Optional<String>> ofCristian() {
         ClockHistory history = new ClockHistory();
         Set<Address> connected = new HashSet<>();

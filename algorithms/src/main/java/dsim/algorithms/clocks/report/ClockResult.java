@@ -7,7 +7,7 @@ import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.List;
 
-/** How a node has corrected its clock. */
+/// How a node has corrected its clock.
 public final class ClockResult implements NodeResult {
 
     private boolean hasClock;

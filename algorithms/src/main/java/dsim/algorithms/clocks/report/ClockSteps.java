@@ -20,12 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The working of an exercise on clocks: Cristian's estimate, or Berkeley's readings, average and corrections. It leaves
- * out the single measurements, and the later corrections that change nothing.
- */
+/// The working of an exercise on clocks: Cristian's estimate, or Berkeley's readings, average and corrections. It
+/// leaves out the single measurements, and the later corrections that change nothing.
 public final class ClockSteps implements Terms {
-    /** A later round is worked out if it moves a clock by this much. */
+    /// A later round is worked out if it moves a clock by this much.
     static final Duration NOTICEABLE = Duration.ofSeconds(1);
 
     private final ClockHistory history = new ClockHistory();
@@ -44,7 +42,7 @@ public final class ClockSteps implements Terms {
         }
     }
 
-    /** The terms of a run; empty if no group corrects its clocks. */
+    /// The terms of a run; empty if no group corrects its clocks.
     public static Optional<Terms> of(List<NodeGroup<?>> groups) {
         return groups.stream()
                         .anyMatch(group -> ClockTerms.originIn(group.config()).isPresent())
@@ -91,7 +89,7 @@ public final class ClockSteps implements Terms {
         return steps;
     }
 
-    /** The round that the latest event has ended, if it is its master's first round, or moves a clock noticeably. */
+    /// The round that the latest event has ended, if it is its master's first round, or moves a clock noticeably.
     Optional<RoundSketch> endedRound() {
         return history.endedRound()
                 .filter(this::isWorkedOut)
@@ -110,7 +108,7 @@ public final class ClockSteps implements Terms {
                         .anyMatch(each -> round.correction(each).abs().compareTo(NOTICEABLE) >= 0);
     }
 
-    /** Whether nothing is known about a clock: its setting is irrelevant, and it has not been corrected yet. */
+    /// Whether nothing is known about a clock: its setting is irrelevant, and it has not been corrected yet.
     boolean isUnknown(Address node) {
         return terms.isIrrelevant(node) && !readAfterCorrection.contains(node);
     }

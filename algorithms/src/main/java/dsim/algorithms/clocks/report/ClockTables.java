@@ -8,9 +8,9 @@ import dsim.document.WordList;
 import java.time.Duration;
 import java.util.Collection;
 
-/** Helps to build the tables of simulated and of live runs. */
+/// Helps to build the tables of simulated and of live runs.
 public final class ClockTables {
-    /** A short answer lists at most this many clocks. */
+    /// A short answer lists at most this many clocks.
     static final int CLOCKS_MAX = 6;
 
     private ClockTables() {}
@@ -23,7 +23,7 @@ public final class ClockTables {
         return WordList.of(clocks.stream().map(Address::host).toList(), CLOCKS_MAX);
     }
 
-    /** The rows of a table of clocks that fit into a short answer. */
+    /// The rows of a table of clocks that fit into a short answer.
     public static Table firstRows(Table table) {
         int count = table.rows().size();
         return count <= CLOCKS_MAX

@@ -17,16 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * A chart of how the clocks come together. It ends soon afterwards, because the remaining errors would be invisible at
- * its scale.
- */
+/// A chart of how the clocks come together. It ends soon afterwards, because the remaining errors would be invisible at
+/// its scale.
 final class ConvergenceChart {
 
-    /** The clocks are together once their spread has fallen to this share of the largest spread. */
+    /// The clocks are together once their spread has fallen to this share of the largest spread.
     private static final double TOGETHER = 0.05;
 
-    /** Both axes are at least this long, so that they do not magnify rounding errors. */
+    /// Both axes are at least this long, so that they do not magnify rounding errors.
     private static final long NANOS_SHOWN_MIN = 1_000_000;
 
     private final NavigableMap<Address, List<Reading>> clocks;
@@ -36,7 +34,7 @@ final class ConvergenceChart {
     private long endNanos = Long.MAX_VALUE;
     private long nowNanos;
 
-    /** The addresses of a live run have no index, so its master or server comes before the followers. */
+    /// The addresses of a live run have no index, so its master or server comes before the followers.
     ConvergenceChart(TrueClocks history, Set<Address> followers) {
         this.order = Comparator.comparingInt(Address::index)
                 .thenComparing(followers::contains)
@@ -83,11 +81,9 @@ final class ConvergenceChart {
         }
     }
 
-    /**
-     * Draws the clocks; empty if none was corrected. Without a correct time, the chart measures from the first clock.
-     *
-     * @param result the sentences of an exercise's answer that name the resulting time
-     */
+    /// Draws the clocks; empty if none was corrected. Without a correct time, the chart measures from the first clock.
+    ///
+    /// @param result the sentences of an exercise's answer that name the resulting time
     Optional<Chart> chart(List<String> result, long endOfRunNanos) {
         if (history.firstCorrections().isEmpty() || clocks.isEmpty()) {
             return Optional.empty();

@@ -22,10 +22,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/**
- * Adds Cristian's exchanges to {@link ClockAppearances}, and sketches the exchange that each client uses for its first
- * correction.
- */
+/// Adds Cristian's exchanges to [ClockAppearances], and sketches the exchange that each client uses for its first
+/// correction.
 public final class CristianAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private final ClockAppearances clocks;
@@ -63,7 +61,7 @@ public final class CristianAppearances implements Function<TraceEvent, Map<Addre
         return changed;
     }
 
-    /** Sketches the steps of an exercise that lead up to a client's result. */
+    /// Sketches the steps of an exercise that lead up to a client's result.
     private List<Appearance> working(Address client, Appearance now) {
         List<String> steps = clocks.latestSteps();
         if (steps.size() < 2) {
@@ -121,7 +119,7 @@ public final class CristianAppearances implements Function<TraceEvent, Map<Addre
                 now);
     }
 
-    /** The sketch of an exchange with three spans: the round trip, the time that the client adds, and a last span. */
+    /// The sketch of an exchange with three spans: the round trip, the time that the client adds, and a last span.
     private static Sketch.RoundTrip roundTrip(
             String client, Exchange used, String time, LongFunction<String> length, Sketch.Span last) {
         String added = CristianWorking.nameOfAdded(used) + " = " + length.apply(used.addedNanos());
@@ -136,7 +134,7 @@ public final class CristianAppearances implements Function<TraceEvent, Map<Addre
                         last));
     }
 
-    /** Each stage adds one span of a sketch. */
+    /// Each stage adds one span of a sketch.
     private static List<Appearance> stages(Sketch.RoundTrip trip, List<String> captions, Appearance now) {
         List<Appearance> stages = new ArrayList<>();
         for (int i = 0; i < trip.spans().size(); i++) {
@@ -178,7 +176,7 @@ public final class CristianAppearances implements Function<TraceEvent, Map<Addre
                         + ClockText.rounded(used.estimate().bound().toNanos()));
     }
 
-    /** A length of time as a share of the round trip. */
+    /// A length of time as a share of the round trip.
     private static double share(Exchange used, long nanos) {
         return (double) nanos / Math.max(1, used.tripNanos());
     }

@@ -11,10 +11,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The side of a server in the dialect {@code epoch}, as published servers have it: they do not look at the request. */
+/// The side of a server in the dialect `epoch`, as published servers have it: they do not look at the request.
 public final class AnyRequest implements Transport<CristianMessage>, Codec<CristianMessage> {
 
-    /** The request that the server receives as soon as a client connects, since a client need not send one. */
+    /// The request that the server receives as soon as a client connects, since a client need not send one.
     public static final TimeRequest CONNECTED = new TimeRequest(-1);
 
     @Override

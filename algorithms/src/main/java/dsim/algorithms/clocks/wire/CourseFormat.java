@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** How the Berkeley programs of a course talk: text on a TCP connection that stays open, without length or end mark. */
+/// How the Berkeley programs of a course talk: text on a TCP connection that stays open, without length or end mark.
 public record CourseFormat(
         @Param(value = "which side sends first", byDefault = "report")
         Dialect dialect,
@@ -29,9 +29,9 @@ public record CourseFormat(
     private static final int LONGEST_NUMBER = 12;
 
     public enum Dialect {
-        /** Slaves send their clock every 5 s; the master sends a time. */
+        /// Slaves send their clock every 5 s; the master sends a time.
         REPORT,
-        /** The master asks every 2 s; slaves answer, and the master sends corrections, in whole seconds. */
+        /// The master asks every 2 s; slaves answer, and the master sends corrections, in whole seconds.
         ASK
     }
 
@@ -45,7 +45,7 @@ public record CourseFormat(
         return new TextCodec();
     }
 
-    /** One side of a connection. A side that has sent something as a slave reads what masters send. */
+    /// One side of a connection. A side that has sent something as a slave reads what masters send.
     private final class TextCodec implements Codec<CourseMessage> {
 
         private boolean isSlave;
@@ -83,7 +83,7 @@ public record CourseFormat(
             return PythonTime.readText(in, zone.id()).map(time -> isSlave ? new SetTo(time) : new ClockReport(time));
         }
 
-        /** A digit says what follows. */
+        /// A digit says what follows.
         private Optional<CourseMessage> fromMaster(ByteBuffer in) throws MalformedMessageException {
             byte kind = in.get();
             if (kind == '0') {

@@ -16,27 +16,25 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * Cristian's messages as datagrams of the Network Time Protocol.
- *
- * <p>A server sends two times: when the request arrived, and when the answer left. With their midpoint as T, Cristian's
- * T + RTT/2 gives exactly NTP's offset. The number of the attempt travels as the request's transmit time, which the
- * server repeats as the origin.
- *
- * <p>Source: RFC 4330, and RFC 5905, sections 7.3, 7.4 and 14. Known limits: no authentication, and only times from
- * 1968 to 2104.
- */
+/// Cristian's messages as datagrams of the Network Time Protocol.
+///
+/// A server sends two times: when the request arrived, and when the answer left. With their midpoint as T, Cristian's
+/// T + RTT/2 gives exactly NTP's offset. The number of the attempt travels as the request's transmit time, which the
+/// server repeats as the origin.
+///
+/// Source: RFC 4330, and RFC 5905, sections 7.3, 7.4 and 14. Known limits: no authentication, and only times from 1968
+/// to 2104.
 public record Ntp() implements Transport<CristianMessage> {
 
     public static final int PORT = 123;
 
-    /** The number of requests in one synchronization of a live client. */
+    /// The number of requests in one synchronization of a live client.
     public static final int BURST = 4;
 
-    /** The least time between two requests of a burst. */
+    /// The least time between two requests of a burst.
     public static final Duration PAUSE = Duration.ofSeconds(2);
 
-    /** The least time between two synchronizations. */
+    /// The least time between two synchronizations.
     public static final Duration EVERY_MIN = Duration.ofSeconds(15);
 
     private static final int SIZE = 48;
@@ -55,10 +53,10 @@ public record Ntp() implements Transport<CristianMessage> {
     private static final int LEAP_UNSYNCHRONIZED = 3;
     private static final int STRATUM_MAX = 15;
 
-    /** By custom, the stratum of a server that has only its own clock. */
+    /// By custom, the stratum of a server that has only its own clock.
     private static final byte STRATUM_LOCAL = 10;
 
-    /** A microsecond, as a power of two. */
+    /// A microsecond, as a power of two.
     private static final byte PRECISION = -20;
 
     private static final long SECONDS_1900_TO_1970 = 2_208_988_800L;
@@ -74,16 +72,14 @@ public record Ntp() implements Transport<CristianMessage> {
         return new PacketCodec();
     }
 
-    /**
-     * 32 bits of seconds since 1900, which wrap around in 2036, and 32 bits of fraction. Zero would mean that there is
-     * no time.
-     */
+    /// 32 bits of seconds since 1900, which wrap around in 2036, and 32 bits of fraction. Zero would mean that there is
+    /// no time.
     private static long timestamp(Instant time) {
         long bits = ((time.getEpochSecond() + SECONDS_1900_TO_1970) << 32) | (((long) time.getNano() << 32) / NANOS);
         return bits == 0 ? 1 : bits;
     }
 
-    /** A timestamp whose top bit is 0 lies after the wrap-around. */
+    /// A timestamp whose top bit is 0 lies after the wrap-around.
     private static Instant time(long timestamp) {
         long seconds = (timestamp >>> 32) + (timestamp < 0 ? 0 : 1L << 32);
         long nanos = ((timestamp & 0xffff_ffffL) * NANOS + (1L << 31)) >>> 32;
@@ -94,7 +90,7 @@ public record Ntp() implements Transport<CristianMessage> {
         return ByteBuffer.wrap(fourLetters.getBytes(StandardCharsets.US_ASCII)).getInt();
     }
 
-    /** The first byte of a packet. */
+    /// The first byte of a packet.
     private record Flags(int leap, int version, int mode) {
 
         static Flags of(byte bits) {
@@ -106,10 +102,8 @@ public record Ntp() implements Transport<CristianMessage> {
         }
     }
 
-    /**
-     * The packets to and from one peer. An answer repeats the version and the poll interval of the peer's latest
-     * request.
-     */
+    /// The packets to and from one peer. An answer repeats the version and the poll interval of the peer's latest
+    /// request.
     private static final class PacketCodec implements Codec<CristianMessage> {
 
         private int version = VERSION;

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Times as Python prints them. They have no end mark, so their length follows from their form. */
+/// Times as Python prints them. They have no end mark, so their length follows from their form.
 public final class PythonTime {
 
     private static final int WHOLE_SECONDS = 19;
@@ -25,7 +25,7 @@ public final class PythonTime {
     private static final int MICRO_DIGITS = 6;
     private static final long NANOS_PER_MICRO = 1000;
 
-    /** Up to the year 2262, where nanoseconds end. */
+    /// Up to the year 2262, where nanoseconds end.
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,10}(\\.[0-9]{1,20})?");
 
     private static final DateTimeFormatter FORMAT = new DateTimeFormatterBuilder()
@@ -36,19 +36,19 @@ public final class PythonTime {
 
     private PythonTime() {}
 
-    /** The time that a receiver reads: both formats have whole microseconds. */
+    /// The time that a receiver reads: both formats have whole microseconds.
     public static Instant asSent(Instant time) {
         return Instant.ofEpochSecond(time.getEpochSecond(), time.getNano() / NANOS_PER_MICRO * NANOS_PER_MICRO);
     }
 
-    /** {@code str(datetime)}: 26 characters, or 19 if the microseconds are 0. */
+    /// `str(datetime)`: 26 characters, or 19 if the microseconds are 0.
     public static String text(Instant time, ZoneId zone) {
         LocalDateTime local = LocalDateTime.ofInstant(time, zone).truncatedTo(ChronoUnit.MICROS);
         String text = FORMAT.format(local);
         return local.equals(local.truncatedTo(ChronoUnit.SECONDS)) ? text.substring(0, WHOLE_SECONDS) : text;
     }
 
-    /** {@code str(time.time())}, such as {@code 1797521549.3421903}. */
+    /// `str(time.time())`, such as `1797521549.3421903`.
     static String seconds(Instant time) {
         return BigDecimal.valueOf(time.getEpochSecond())
                 .add(BigDecimal.valueOf(time.getNano() / NANOS_PER_MICRO, MICRO_DIGITS))
@@ -56,11 +56,9 @@ public final class PythonTime {
                 .toPlainString();
     }
 
-    /**
-     * Reads {@code str(datetime)}. Two texts may follow each other without anything between them.
-     *
-     * @return empty if more bytes are needed
-     */
+    /// Reads `str(datetime)`. Two texts may follow each other without anything between them.
+    ///
+    /// @return empty if more bytes are needed
     static Optional<Instant> readText(ByteBuffer in, ZoneId zone) throws MalformedMessageException {
         if (in.remaining() < WHOLE_SECONDS) {
             return Optional.empty();
@@ -77,7 +75,7 @@ public final class PythonTime {
         }
     }
 
-    /** Reads {@code str(time.time())}: all that has arrived. */
+    /// Reads `str(time.time())`: all that has arrived.
     static Optional<Instant> readSeconds(ByteBuffer in) throws MalformedMessageException {
         if (!in.hasRemaining()) {
             return Optional.empty();

@@ -14,10 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Time as the programs of the course send it: text on a TCP connection, without length or end mark. */
+/// Time as the programs of the course send it: text on a TCP connection, without length or end mark.
 record TimeText(Dialect dialect, Zone zone) implements Transport<CristianMessage> {
 
-    /** A client of {@link Dialect#TEXT} connects and sends nothing. */
+    /// A client of [Dialect#TEXT] connects and sends nothing.
     @Override
     public Optional<CristianMessage> onAccept() {
         return dialect == Dialect.TEXT ? Optional.of(new TimeRequest(0)) : Optional.empty();
@@ -28,7 +28,7 @@ record TimeText(Dialect dialect, Zone zone) implements Transport<CristianMessage
         return new TextCodec();
     }
 
-    /** One side of a connection. The side that has sent a request reads an answer. */
+    /// One side of a connection. The side that has sent a request reads an answer.
     private final class TextCodec implements Codec<CristianMessage> {
 
         private boolean isClient;

@@ -3,14 +3,12 @@ package dsim.algorithms.clocks.wire;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 
-/** A time zone by its name, such as {@code Europe/Berlin} or {@code +05:30}. */
+/// A time zone by its name, such as `Europe/Berlin` or `+05:30`.
 public record Zone(ZoneId id) {
 
-    /**
-     * Finds a time zone.
-     *
-     * @throws IllegalArgumentException if there is none of that name
-     */
+    /// Finds a time zone.
+    ///
+    /// @throws IllegalArgumentException if there is none of that name
     public static Zone parse(String name) {
         try {
             return new Zone(ZoneId.of(name));

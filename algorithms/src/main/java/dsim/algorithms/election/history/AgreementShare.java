@@ -9,9 +9,7 @@ import dsim.trace.TraceEvent;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/**
- * The metric {@code election.agreement}: the share of a run's time in which one node leads and all live nodes know it.
- */
+/// The metric `election.agreement`: the share of a run's time in which one node leads and all live nodes know it.
 public final class AgreementShare implements Metric, StateSink {
 
     public static final String NAME = "election.agreement";
@@ -23,12 +21,10 @@ public final class AgreementShare implements Metric, StateSink {
     private long nowNanos;
     private long agreedNanos;
 
-    /**
-     * Observes a run from its start. Both suppliers read an aggregate, which receives each event before this metric
-     * does.
-     *
-     * @param hasMembers whether any node takes part in an election; if none ever does, the metric has no value
-     */
+    /// Observes a run from its start. Both suppliers read an aggregate, which receives each event before this metric
+    /// does.
+    ///
+    /// @param hasMembers whether any node takes part in an election; if none ever does, the metric has no value
     public AgreementShare(BooleanSupplier hasMembers, BooleanSupplier isAgreed) {
         this.hasMembers = hasMembers;
         this.isAgreed = isAgreed;

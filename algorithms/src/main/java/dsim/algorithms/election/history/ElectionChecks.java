@@ -17,16 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The conditions that a scenario can expect of elections. */
+/// The conditions that a scenario can expect of elections.
 public final class ElectionChecks {
     private ElectionChecks() {}
 
-    /**
-     * {@code leader-agreed}: one node leads and all live nodes know it. Paused nodes do not count as live, and one node
-     * alone is no agreement, unless it had to take over.
-     *
-     * @param state receives each event before the condition does
-     */
+    /// `leader-agreed`: one node leads and all live nodes know it. Paused nodes do not count as live, and one node
+    /// alone is no agreement, unless it had to take over.
+    ///
+    /// @param state receives each event before the condition does
     public static Condition leaderAgreed(Leadership state) {
         Explanation explanation = new Explanation();
         return Condition.reading(
@@ -56,12 +54,10 @@ public final class ElectionChecks {
         return leader + " leads, and all " + leadership.live() + " live nodes know it";
     }
 
-    /**
-     * A reason why the nodes do not agree.
-     *
-     * @param member a node that knows no leader, follows a node that does not lead, or leads beside another
-     * @param other the name of the other leader, if there is one
-     */
+    /// A reason why the nodes do not agree.
+    ///
+    /// @param member a node that knows no leader, follows a node that does not lead, or leads beside another
+    /// @param other the name of the other leader, if there is one
     private record Objection(MemberStatus member, Optional<String> other) {
 
         String text(Leadership leadership) {
@@ -74,7 +70,7 @@ public final class ElectionChecks {
         }
     }
 
-    /** The text of the last objection, which is the same after most events. */
+    /// The text of the last objection, which is the same after most events.
     private static final class Explanation {
 
         private @Nullable Objection last;
@@ -108,10 +104,8 @@ public final class ElectionChecks {
                         new Objection(leadership.status(leaders.get(1)), Optional.of(leadership.name(leaders.get(0)))));
     }
 
-    /**
-     * {@code has-leader} and {@code two-leaders}: so many live nodes lead at once, whether or not the others know it.
-     * The check for two leaders is meant for {@code sometimes} where a network is partitioned.
-     */
+    /// `has-leader` and `two-leaders`: so many live nodes lead at once, whether or not the others know it. The check
+    /// for two leaders is meant for `sometimes` where a network is partitioned.
     public static Condition leadersAtLeast(int count, Leadership state) {
         return Condition.reading(
                         state,
@@ -132,7 +126,7 @@ public final class ElectionChecks {
                 .judging("node", state::live);
     }
 
-    /** {@code lower-never-leads}: no node follows a node that it wins against. */
+    /// `lower-never-leads`: no node follows a node that it wins against.
     public static Condition lowerNeverLeads() {
         Map<Address, Joined> joined = new HashMap<>();
         Set<Address> followers = new HashSet<>();
@@ -163,7 +157,7 @@ public final class ElectionChecks {
                 .advising("Run at least two nodes until an election has ended");
     }
 
-    /** {@code election-restarted}: an election timed out and was repeated; meant for {@code sometimes}. */
+    /// `election-restarted`: an election timed out and was repeated; meant for `sometimes`.
     public static Condition electionRestarted() {
         List<Address> restarted = new ArrayList<>();
         return Condition.of(

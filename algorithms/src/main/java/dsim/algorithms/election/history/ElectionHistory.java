@@ -34,10 +34,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * The elections of a run, as {@link LeaderlessPeriods} separates them. An election includes all messages until the next
- * election begins, because its last messages are sent when all nodes agree already.
- */
+/// The elections of a run, as [LeaderlessPeriods] separates them. An election includes all messages until the next
+/// election begins, because its last messages are sent when all nodes agree already.
 public final class ElectionHistory implements TraceSink {
     private static final int STATEMENTS_MAX = 5;
 
@@ -51,29 +49,27 @@ public final class ElectionHistory implements TraceSink {
     private final Map<Address, ProcessId> members = new LinkedHashMap<>();
     private final Set<String> hosts = new HashSet<>();
 
-    /**
-     * The receivers and types of the counted messages that were sent and have not arrived. Live, a sender has no known
-     * host.
-     */
+    /// The receivers and types of the counted messages that were sent and have not arrived. Live, a sender has no known
+    /// host.
     private final Multiset<List<Object>> underWay = HashMultiset.create();
 
     private final Set<Address> dead = new HashSet<>();
     private final Set<Address> paused = new HashSet<>();
     private IdOrder order = IdOrder.LARGEST;
 
-    /** Whether the running handler reacts to a counted message. */
+    /// Whether the running handler reacts to a counted message.
     private boolean isReaction;
 
-    /** Whether that message came from a member of another program. */
+    /// Whether that message came from a member of another program.
     private boolean isForStranger;
 
-    /** The answers to such messages since all last agreed. They belong to the next election. */
+    /// The answers to such messages since all last agreed. They belong to the next election.
     private final List<String> earlyAnswers = new ArrayList<>();
 
-    /** Whether a node has failed, joined or resumed since the last election began. */
+    /// Whether a node has failed, joined or resumed since the last election began.
     private boolean hasGroupChanged;
 
-    /** The closed form for an election: where it applies, such as {@code all n = 7 nodes alive: 2n}, and its value. */
+    /// The closed form for an election: where it applies, such as `all n = 7 nodes alive: 2n`, and its value.
     public record Prediction(String formula, ElectionCost cost) {}
 
     private ElectionHistory(SharedAggregates run) {
@@ -81,11 +77,9 @@ public final class ElectionHistory implements TraceSink {
         periods = run.of(LeaderlessPeriods.OF_RUN);
     }
 
-    /**
-     * The shared history of a run that has not started. A scenario can run only one election algorithm.
-     *
-     * @param counted the messages of an election, each with the word under which it is counted
-     */
+    /// The shared history of a run that has not started. A scenario can run only one election algorithm.
+    ///
+    /// @param counted the messages of an election, each with the word under which it is counted
     public static ElectionHistory of(SharedAggregates run, ImmutableMap<Class<?>, String> counted) {
         ElectionHistory history = run.of(OF_RUN);
         history.counted.putAll(counted);
@@ -96,12 +90,12 @@ public final class ElectionHistory implements TraceSink {
         return ImmutableList.copyOf(elections);
     }
 
-    /** Why the nodes do not agree at present, if the timeline of leaders does not show it. */
+    /// Why the nodes do not agree at present, if the timeline of leaders does not show it.
     public Optional<String> disagreement() {
         return leadership.disagreement();
     }
 
-    /** A statement for each of the first undisturbed elections among n nodes that has a prediction. */
+    /// A statement for each of the first undisturbed elections among n nodes that has a prediction.
     public ImmutableList<String> statements(int n, Function<ObservedElection, Optional<Prediction>> theory) {
         return elections.stream()
                 .filter(election -> election.isUndisturbed() && election.members.size() == n)
@@ -199,7 +193,7 @@ public final class ElectionHistory implements TraceSink {
         }
     }
 
-    /** Nodes that start for the first time when an election begins take part from its begin. */
+    /// Nodes that start for the first time when an election begins take part from its begin.
     private void onJoined(TraceEvent event, Joined joined) {
         order = joined.order();
         dead.remove(event.node());
@@ -209,7 +203,7 @@ public final class ElectionHistory implements TraceSink {
                         election -> election.members.put(event.node(), joined.self()), () -> hasGroupChanged = true);
     }
 
-    /** The election that an event belongs to. */
+    /// The election that an event belongs to.
     private ObservedElection begin(TraceEvent event, String reason) {
         Occasion occasion = occasions.explain(event, isReaction && isForStranger);
         Optional<ObservedElection> before = last();
@@ -256,7 +250,7 @@ public final class ElectionHistory implements TraceSink {
         }
     }
 
-    /** A node that has its first OK may close its connections without reading the others. */
+    /// A node that has its first OK may close its connections without reading the others.
     private void onDrop(ObservedElection election, TraceEvent drop) {
         ObservedElection.Sent sent = election.inFlight.remove(drop.message());
         if (sent != null && !dead.contains(drop.peer())) {

@@ -10,7 +10,7 @@ import dsim.check.RequestTracker;
 import dsim.check.Requests;
 import dsim.trace.TraceEvent;
 
-/** A request to elect is done when its node knows the result of an election. */
+/// A request to elect is done when its node knows the result of an election.
 public final class ElectionRequests implements RequestTracker {
     private final ListMultimap<Address, ClientRequest> waiting = LinkedListMultimap.create();
 

@@ -12,19 +12,17 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.OptionalLong;
 
-/**
- * The metric {@code election.first}: the messages from the start of the first election until all live nodes agree and
- * no message is on its way, or else until the run ends. Acknowledgements and probes count, and are also parts of the
- * metric.
- */
+/// The metric `election.first`: the messages from the start of the first election until all live nodes agree and no
+/// message is on its way, or else until the run ends. Acknowledgements and probes count, and are also parts of the
+/// metric.
 public final class FirstElection implements Metric {
 
     public static final String NAME = "election.first";
 
-    /** The part that is 1 if the nodes have reached agreement, and otherwise 0. */
+    /// The part that is 1 if the nodes have reached agreement, and otherwise 0.
     static final String AGREED = "agreed";
 
-    /** The part with the time to agreement. A run without agreement lacks it. */
+    /// The part with the time to agreement. A run without agreement lacks it.
     public static final String MILLIS = "millis";
 
     private static final ImmutableSet<Kind> KINDS = Sets.immutableEnumSet(Sets.union(
@@ -40,13 +38,11 @@ public final class FirstElection implements Metric {
     private long inFlight;
     private boolean isOver;
 
-    /**
-     * Observes a run from its start.
-     *
-     * @param leadership receives each event before this metric does
-     * @param messages the type of all messages of the algorithm
-     * @param others the messages that the textbooks leave out, with the names of their parts
-     */
+    /// Observes a run from its start.
+    ///
+    /// @param leadership receives each event before this metric does
+    /// @param messages the type of all messages of the algorithm
+    /// @param others the messages that the textbooks leave out, with the names of their parts
     public FirstElection(Leadership leadership, Class<?> messages, ImmutableMap<Class<?>, String> others) {
         this.leadership = leadership;
         this.messages = messages;

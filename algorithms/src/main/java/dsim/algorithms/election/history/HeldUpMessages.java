@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Follows the messages that a partition has held up. TCP may deliver them long after the nodes have agreed again. */
+/// Follows the messages that a partition has held up. TCP may deliver them long after the nodes have agreed again.
 final class HeldUpMessages {
 
     private record Route(Address sender, Address receiver) {}
@@ -15,19 +15,19 @@ final class HeldUpMessages {
     private final Partitions partitions;
     private final Map<Long, Route> underWay = new HashMap<>();
 
-    /** The ids of the messages that were waiting when their partition ended, and of the reactions to these messages. */
+    /// The ids of the messages that were waiting when their partition ended, and of the reactions to these messages.
     private final Set<Long> late = new HashSet<>();
 
     private final Set<Address> receivers = new HashSet<>();
 
-    /** Whether the running handler reacts to a late message. */
+    /// Whether the running handler reacts to a late message.
     private boolean isReaction;
 
     HeldUpMessages(Partitions partitions) {
         this.partitions = partitions;
     }
 
-    /** Receives each event before the partitions do. */
+    /// Receives each event before the partitions do.
     void on(TraceEvent event) {
         switch (event.kind()) {
             case SEND -> {
@@ -58,10 +58,8 @@ final class HeldUpMessages {
         }
     }
 
-    /**
-     * Whether a node that starts an election has received a late message since its last election. A message explains
-     * only one election.
-     */
+    /// Whether a node that starts an election has received a late message since its last election. A message explains
+    /// only one election.
     boolean explainElectionOf(Address node) {
         isReaction = false;
         return receivers.remove(node);

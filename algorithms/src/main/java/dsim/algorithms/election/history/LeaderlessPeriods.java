@@ -21,26 +21,24 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Set;
 
-/**
- * The periods without an agreed leader, and the elections in them. A period lasts from the first node that misses its
- * leader or starts an election until all nodes agree.
- *
- * <p>All that nodes start during a period, or at the instant of its begin, counts as one election. But an election can
- * die out without agreement, for example if its announcement skips a node. The next start is then a further election in
- * the same period.
- */
+/// The periods without an agreed leader, and the elections in them. A period lasts from the first node that misses its
+/// leader or starts an election until all nodes agree.
+///
+/// All that nodes start during a period, or at the instant of its begin, counts as one election. But an election can
+/// die out without agreement, for example if its announcement skips a node. The next start is then a further election
+/// in the same period.
 public final class LeaderlessPeriods implements StateSink {
 
     public static final Aggregate<LeaderlessPeriods> OF_RUN =
             new Aggregate<>(shared -> new LeaderlessPeriods(shared.of(Leadership.OF_RUN)));
 
-    /** An election has died out if no node waits for its result, and no node has reported a step of it for so long. */
+    /// An election has died out if no node waits for its result, and no node has reported a step of it for so long.
     private static final long SILENCE_NANOS = 5_000_000_000L;
 
     private final Leadership leadership;
     private final List<Long> endedNanos = new ArrayList<>();
 
-    /** The running nodes that have missed their leader or started an election, and know no new leader yet. */
+    /// The running nodes that have missed their leader or started an election, and know no new leader yet.
     private final Set<Address> waiting = new HashSet<>();
 
     private int elections;
@@ -51,11 +49,9 @@ public final class LeaderlessPeriods implements StateSink {
     private long sinceNanos;
     private boolean open;
 
-    /**
-     * Observes a run from its start.
-     *
-     * @param leadership receives each event before this object does
-     */
+    /// Observes a run from its start.
+    ///
+    /// @param leadership receives each event before this object does
     public LeaderlessPeriods(Leadership leadership) {
         this.leadership = leadership;
     }
@@ -108,10 +104,8 @@ public final class LeaderlessPeriods implements StateSink {
         return elections;
     }
 
-    /**
-     * The number of elections: {@code election.count}. Parts: the periods and how many ended with a leader, the
-     * elections of single nodes in them and how many were restarted.
-     */
+    /// The number of elections: `election.count`. Parts: the periods and how many ended with a leader, the elections of
+    /// single nodes in them and how many were restarted.
     public Measurement count() {
         return Measurement.of(
                 elections,
@@ -127,7 +121,7 @@ public final class LeaderlessPeriods implements StateSink {
                         (double) restarted));
     }
 
-    /** The length of the periods that ended: {@code election.duration}, in seconds. The value is the longest. */
+    /// The length of the periods that ended: `election.duration`, in seconds. The value is the longest.
     public Measurement duration() {
         LongSummaryStatistics nanos =
                 endedNanos.stream().mapToLong(Long::longValue).summaryStatistics();

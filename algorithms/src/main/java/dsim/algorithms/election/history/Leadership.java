@@ -27,10 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The role {@code leader}: live nodes that consider themselves the leader. Dead and paused nodes neither lead nor
- * follow.
- */
+/// The role `leader`: live nodes that consider themselves the leader. Dead and paused nodes neither lead nor follow.
 public final class Leadership implements RoleTracker, StateSink {
 
     public static final Aggregate<Leadership> OF_RUN = new Aggregate<>(Leadership::new);
@@ -38,15 +35,15 @@ public final class Leadership implements RoleTracker, StateSink {
     private final Map<Address, MemberStatus> statuses = new LinkedHashMap<>();
     private final Set<Address> leading = new LinkedHashSet<>();
 
-    /** The leaders that live nodes accept. */
+    /// The leaders that live nodes accept.
     private final Multiset<ProcessId> accepted = HashMultiset.create();
 
-    /** The ids of all nodes that ever joined. */
+    /// The ids of all nodes that ever joined.
     private final Set<ProcessId> ids = new HashSet<>();
 
     private final Set<Address> haveFollowed = new HashSet<>();
 
-    /** Whether no live node led when a node last went down or was paused. */
+    /// Whether no live node led when a node last went down or was paused.
     private boolean wasLeftWithoutLeader;
 
     private int live;
@@ -91,7 +88,7 @@ public final class Leadership implements RoleTracker, StateSink {
         };
     }
 
-    /** The current leaders, in the order in which they became one. */
+    /// The current leaders, in the order in which they became one.
     @Override
     public ImmutableList<Address> holders() {
         return holders;
@@ -101,11 +98,9 @@ public final class Leadership implements RoleTracker, StateSink {
         return status(node).name();
     }
 
-    /**
-     * The status of a node.
-     *
-     * @throws IllegalArgumentException if it never joined
-     */
+    /// The status of a node.
+    ///
+    /// @throws IllegalArgumentException if it never joined
     public MemberStatus status(Address node) {
         MemberStatus status = statuses.get(node);
         if (status == null) {
@@ -114,12 +109,12 @@ public final class Leadership implements RoleTracker, StateSink {
         return status;
     }
 
-    /** The status of all nodes that ever joined, in the order in which they did. */
+    /// The status of all nodes that ever joined, in the order in which they did.
     public Collection<MemberStatus> statuses() {
         return Collections.unmodifiableCollection(statuses.values());
     }
 
-    /** The name of the node with an id; the id itself for a member of another program. */
+    /// The name of the node with an id; the id itself for a member of another program.
     String nameOf(ProcessId id) {
         return statuses.values().stream()
                 .filter(status -> status.self().equals(id))
@@ -132,10 +127,8 @@ public final class Leadership implements RoleTracker, StateSink {
         return holders.stream().anyMatch(node -> status(node).self().equals(id));
     }
 
-    /**
-     * Describes the first node whose view is wrong: it follows the wrong node or none, or was replaced as leader during
-     * a pause.
-     */
+    /// Describes the first node whose view is wrong: it follows the wrong node or none, or was replaced as leader
+    /// during a pause.
     Optional<String> disagreement() {
         for (MemberStatus member : statuses.values()) {
             Optional<ProcessId> leader = member.leader();
@@ -155,7 +148,7 @@ public final class Leadership implements RoleTracker, StateSink {
         return outsider().map(ProcessId::toString);
     }
 
-    /** How often a node has become a leader. */
+    /// How often a node has become a leader.
     long takeovers() {
         return takeovers;
     }
@@ -164,19 +157,19 @@ public final class Leadership implements RoleTracker, StateSink {
         return live;
     }
 
-    /** Whether one node leads and all live nodes know it. */
+    /// Whether one node leads and all live nodes know it.
     public boolean isAgreed() {
         return holders.size() == 1
                 && accepted.size() == live
                 && accepted.count(status(holders.getFirst()).self()) == live;
     }
 
-    /** Whether all live nodes follow the same leader, which may be another program. */
+    /// Whether all live nodes follow the same leader, which may be another program.
     public boolean hasCommonLeader() {
         return isAgreed() || outsider().isPresent();
     }
 
-    /** The leader that all live nodes follow, if it is another program and no node of this run. */
+    /// The leader that all live nodes follow, if it is another program and no node of this run.
     Optional<ProcessId> outsider() {
         return accepted.size() == live && accepted.elementSet().size() == 1
                 ? Optional.of(accepted.iterator().next()).filter(id -> !ids.contains(id))
@@ -214,7 +207,7 @@ public final class Leadership implements RoleTracker, StateSink {
         }
     }
 
-    /** Whether a former follower leads, after the last failure of a node had left the others without a leader. */
+    /// Whether a former follower leads, after the last failure of a node had left the others without a leader.
     boolean hasFollowerTakenOver() {
         return wasLeftWithoutLeader && holders.stream().anyMatch(haveFollowed::contains);
     }

@@ -4,13 +4,11 @@ import dsim.actor.Address;
 import dsim.algorithms.election.protocol.ProcessId;
 import java.util.Optional;
 
-/**
- * The status of a member, as far as it and its host have reported.
- *
- * @param up whether its node runs
- * @param paused whether its node is suspended
- * @param leader the leader that it accepts
- */
+/// The status of a member, as far as it and its host have reported.
+///
+/// @param up whether its node runs
+/// @param paused whether its node is suspended
+/// @param leader the leader that it accepts
 public record MemberStatus(Address node, ProcessId self, boolean up, boolean paused, Optional<ProcessId> leader) {
 
     static MemberStatus joined(Address node, ProcessId self) {
@@ -29,7 +27,7 @@ public record MemberStatus(Address node, ProcessId self, boolean up, boolean pau
         return newLeader.equals(leader) ? this : new MemberStatus(node, self, up, paused, newLeader);
     }
 
-    /** The node in sentences: its name and identity, such as {@code p3 (3)}. */
+    /// The node in sentences: its name and identity, such as `p3 (3)`.
     String name() {
         return node.host() + " (" + self + ")";
     }

@@ -23,32 +23,32 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Follows the members of a run, to tell why one of them starts an election. */
+/// Follows the members of a run, to tell why one of them starts an election.
 final class Occasions implements TraceSink {
 
     private final Map<ProcessId, Address> nodes = new HashMap<>();
     private final Set<Address> members = new HashSet<>();
 
-    /** The leader that each node has accepted last. */
+    /// The leader that each node has accepted last.
     private final Map<Address, ProcessId> leaders = new HashMap<>();
 
-    /** The nodes that are down, or that have not known a leader since they joined. */
+    /// The nodes that are down, or that have not known a leader since they joined.
     private final Map<Address, Occasion> unsettled = new HashMap<>();
 
     private final Set<Address> paused = new HashSet<>();
     private final Partitions partitions = new Partitions();
     private final HeldUpMessages heldUp = new HeldUpMessages(partitions);
 
-    /** The nodes that a partition has separated from their leader, and that have not heard from a leader since. */
+    /// The nodes that a partition has separated from their leader, and that have not heard from a leader since.
     private final Set<Address> cutOff = new HashSet<>();
 
-    /** The last return of a node since an election last began. */
+    /// The last return of a node since an election last began.
     private Optional<Occasion> lastReturn = Optional.empty();
 
-    /** Whether a partition has ended, and has left the nodes divided ever since. */
+    /// Whether a partition has ended, and has left the nodes divided ever since.
     private boolean isHealing;
 
-    /** Whether the running handler reacts to a request of the workload. */
+    /// Whether the running handler reacts to a request of the workload.
     private boolean isRequested;
 
     @Override
@@ -139,18 +139,16 @@ final class Occasions implements TraceSink {
         isHealing = isHealing && isDivided();
     }
 
-    /** Whether the settled nodes have different leaders, or some have not heard from their leader since a cut. */
+    /// Whether the settled nodes have different leaders, or some have not heard from their leader since a cut.
     private boolean isDivided() {
         Set<Address> settled = Sets.difference(leaders.keySet(), unsettled.keySet());
         return settled.stream().anyMatch(cutOff::contains)
                 || settled.stream().map(leaders::get).distinct().count() > 1;
     }
 
-    /**
-     * Tells why a node misses its leader or starts an election in an event.
-     *
-     * @param isForStranger whether the node reacts to a message of another program
-     */
+    /// Tells why a node misses its leader or starts an election in an event.
+    ///
+    /// @param isForStranger whether the node reacts to a message of another program
     Occasion explain(TraceEvent event, boolean isForStranger) {
         boolean hasLateMessage = heldUp.explainElectionOf(event.node());
         boolean missesLeader = event.subject() instanceof LeaderLost;
@@ -182,7 +180,7 @@ final class Occasions implements TraceSink {
         return returned.orElse(occasion(Kind.UNKNOWN, node));
     }
 
-    /** The crash, withdrawal or pause that keeps a node from leading, if there is one. */
+    /// The crash, withdrawal or pause that keeps a node from leading, if there is one.
     Optional<Occasion> failureOf(Address node) {
         return paused.contains(node)
                 ? Optional.of(occasion(Kind.PAUSE, node))

@@ -12,10 +12,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The partitions and cuts that are in force. TCP repeats what they drop, so a message over TCP leaves no other sign of
- * them.
- */
+/// The partitions and cuts that are in force. TCP repeats what they drop, so a message over TCP leaves no other sign of
+/// them.
 final class Partitions implements TraceSink {
 
     private static final ImmutableSet<String> CUTTING = Stream.of(FaultKind.values())
@@ -23,7 +21,7 @@ final class Partitions implements TraceSink {
             .map(FaultKind::toString)
             .collect(ImmutableSet.toImmutableSet());
 
-    /** A fault: its text in the scenario, and the parts between which it cuts. */
+    /// A fault: its text in the scenario, and the parts between which it cuts.
     private record Division(String text, List<ImmutableSet<Address>> parts) {}
 
     private final List<Division> inForce = new ArrayList<>();
@@ -50,12 +48,12 @@ final class Partitions implements TraceSink {
         return event.kind() == TraceEvent.Kind.FAULT_END && CUTTING.contains(event.faultKind());
     }
 
-    /** Whether the link between two nodes is cut in at least one direction. */
+    /// Whether the link between two nodes is cut in at least one direction.
     boolean separate(Address one, Address other) {
         return between(one, other).isPresent();
     }
 
-    /** The text of the oldest fault that {@linkplain #separate separates} two nodes. */
+    /// The text of the oldest fault that [separates][#separate] two nodes.
     Optional<String> between(Address one, Address other) {
         for (Division division : inForce) {
             List<ImmutableSet<Address>> parts = division.parts();

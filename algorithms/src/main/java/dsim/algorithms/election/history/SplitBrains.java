@@ -10,21 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Finds the nodes that have taken the lead while a partition separated them from a running leader. No announcement can
- * cross a partition, so such an overlap is no handover.
- *
- * <p>A {@code cut} does not count, because it may let the announcement pass. The instant of a resume does not count
- * either, because the resumed node has not yet read the messages that waited for it.
- */
+/// Finds the nodes that have taken the lead while a partition separated them from a running leader. No announcement can
+/// cross a partition, so such an overlap is no handover.
+///
+/// A `cut` does not count, because it may let the announcement pass. The instant of a resume does not count either,
+/// because the resumed node has not yet read the messages that waited for it.
 final class SplitBrains {
 
-    /**
-     * Two leaders on different sides of a partition.
-     *
-     * @param partition the text of the fault
-     * @param takeover the event with which the second node took the lead
-     */
+    /// Two leaders on different sides of a partition.
+    ///
+    /// @param partition the text of the fault
+    /// @param takeover the event with which the second node took the lead
     record Split(Overlap overlap, String partition, TraceEvent takeover) {}
 
     private final Leadership leadership;
@@ -42,7 +38,7 @@ final class SplitBrains {
         partitions.onPartsOfFault(parts);
     }
 
-    /** Follows an event, which may be the {@linkplain Handovers#isNew first instant} of its node's lead. */
+    /// Follows an event, which may be the [first instant][Handovers#isNew] of its node's lead.
     void on(TraceEvent event, boolean isNewLeader) {
         // A node that gives up the lead and wins it again in the same instant has led without a break.
         if (event.timeNanos() > nowNanos) {
@@ -67,7 +63,7 @@ final class SplitBrains {
         }
     }
 
-    /** The oldest split whose two nodes still lead. */
+    /// The oldest split whose two nodes still lead.
     Optional<Split> present() {
         return splits.isEmpty()
                 ? Optional.empty()

@@ -20,21 +20,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * Finds the types of messages whose names {@link ElectionVerbs} does not know. Bully's answer to an ELECTION counts
- * under any name. For the other types, this class says whether they leave the cost in doubt, and suggests how to count
- * them.
- */
+/// Finds the types of messages whose names [ElectionVerbs] does not know. Bully's answer to an ELECTION counts under
+/// any name. For the other types, this class says whether they leave the cost in doubt, and suggests how to count them.
 public final class UncountedMessages implements TraceSink {
 
-    /** The type that dsim gives to the rest of a message that it has split. */
+    /// The type that dsim gives to the rest of a message that it has split.
     public static final String CONTINUED = "Continued";
 
     private static final ImmutableSet<TraceEvent.Kind> KINDS = Sets.immutableEnumSet(
             TraceEvent.Kind.SEND, TraceEvent.Kind.DROP, TraceEvent.Kind.START, TraceEvent.Kind.CRASH);
     private static final int NAMED_MAX = 16;
 
-    /** The names that suggest each kind. A whole name must match, because {@code WHO_IS_LEADER} announces nothing. */
+    /// The names that suggest each kind. A whole name must match, because `WHO_IS_LEADER` announces nothing.
     private static final ImmutableMap<String, String> LIKELY_NAMES = ImmutableMap.of(
             ElectionCost.ELECTION,
             "(START|BEGIN|CALL|INIT|INITIATE|NEW)?(LEADER|RING|BULLY|LCR)?ELECT(ION)?(REQUEST|START|TOKEN)?",
@@ -48,7 +45,7 @@ public final class UncountedMessages implements TraceSink {
         private final String name;
         private final Optional<String> kind;
 
-        /** For each message, the type that its receiver had last sent to its sender. */
+        /// For each message, the type that its receiver had last sent to its sender.
         private final Multiset<Type> repliesTo = HashMultiset.create();
 
         private long count;
@@ -68,10 +65,8 @@ public final class UncountedMessages implements TraceSink {
                     .matches(LIKELY_NAMES.getOrDefault(wanted, ""));
         }
 
-        /**
-         * Whether this type mostly replies to another type. An ALIVE may also answer probes, so it only has to reply to
-         * most requests.
-         */
+        /// Whether this type mostly replies to another type. An ALIVE may also answer probes, so it only has to reply
+        /// to most requests.
         boolean answers(Type request) {
             return 2L * repliesTo.count(request)
                     > (isNamedLike(ElectionCost.OK) ? Math.min(count, request.count) : count);
@@ -86,12 +81,12 @@ public final class UncountedMessages implements TraceSink {
     private final Predicate<Object> isFollowed;
     private boolean isUnknownReply;
 
-    /** Follows the messages of programs. */
+    /// Follows the messages of programs.
     public UncountedMessages() {
         this(Payload.class::isInstance);
     }
 
-    /** Follows the messages that meet a condition. */
+    /// Follows the messages that meet a condition.
     public UncountedMessages(Predicate<Object> isFollowed) {
         this.isFollowed = isFollowed;
     }
@@ -137,33 +132,29 @@ public final class UncountedMessages implements TraceSink {
         }
     }
 
-    /**
-     * Whether the latest event has sent an unknown type in reply to an ELECTION. That message counts if its type turns
-     * out to be among the {@link #countedAnswers}.
-     */
+    /// Whether the latest event has sent an unknown type in reply to an ELECTION. That message counts if its type turns
+    /// out to be among the [#countedAnswers].
     public boolean isUnknownReply() {
         return isUnknownReply;
     }
 
-    /** Whether the programs have sent a type that starts an election. */
+    /// Whether the programs have sent a type that starts an election.
     public boolean hasElection() {
         return known(ElectionCost.ELECTION).isPresent();
     }
 
-    /** Whether the programs have sent an unknown type, but no known type for one of the steps of an election. */
+    /// Whether the programs have sent an unknown type, but no known type for one of the steps of an election.
     public boolean seemsIncomplete() {
         return !missingKinds().isEmpty();
     }
 
-    /** Whether no type starts an election, although an unknown type may do so. */
+    /// Whether no type starts an election, although an unknown type may do so.
     public boolean lacksStart() {
         return missingKinds().contains(ElectionCost.ELECTION);
     }
 
-    /**
-     * Whether an unknown type probably belongs to the cost: its name suggests a missing step, or it is a doubtful
-     * answer.
-     */
+    /// Whether an unknown type probably belongs to the cost: its name suggests a missing step, or it is a doubtful
+    /// answer.
     boolean isCostInDoubt() {
         return missingKinds().stream()
                 .anyMatch(kind -> kind.equals(ElectionCost.OK)
@@ -171,15 +162,13 @@ public final class UncountedMessages implements TraceSink {
                         : !guesses(kind).isEmpty());
     }
 
-    /** The unknown types that count as OK, because they answer an ELECTION that goes to several peers. */
+    /// The unknown types that count as OK, because they answer an ELECTION that goes to several peers.
     public List<String> countedAnswers() {
         return routes.goToSeveralPeers() ? answers() : List.of();
     }
 
-    /**
-     * The unknown types that answer elections in a run that may be Bully, where they count, or a ring, where they do
-     * not.
-     */
+    /// The unknown types that answer elections in a run that may be Bully, where they count, or a ring, where they do
+    /// not.
     public List<String> doubtfulAnswers() {
         return routes.goToSeveralPeers() || routes.formCircle() ? List.of() : answers();
     }
@@ -191,7 +180,7 @@ public final class UncountedMessages implements TraceSink {
         return candidates(ElectionCost.OK).stream().map(type -> type.name).toList();
     }
 
-    /** Names the unknown types, with a line for the scenario that would count them. Empty if all types are known. */
+    /// Names the unknown types, with a line for the scenario that would count them. Empty if all types are known.
     public Optional<String> advice() {
         List<Type> unknown = uncounted();
         if (unknown.isEmpty()) {
@@ -219,14 +208,14 @@ public final class UncountedMessages implements TraceSink {
                 + " message-type: {" + (missing.isEmpty() ? spareKind + ": '^TYPE$'" : patterns) + "}");
     }
 
-    /** A pattern for whole names, since a mere word may also occur in the content of a heartbeat. */
+    /// A pattern for whole names, since a mere word may also occur in the content of a heartbeat.
     private static String pattern(List<Type> guesses) {
         return guesses.isEmpty()
                 ? "^TYPE$"
                 : guesses.stream().map(type -> "^" + type.name + "$").collect(Collectors.joining("|"));
     }
 
-    /** The unknown types, rarest first: heartbeats outnumber the messages of elections. */
+    /// The unknown types, rarest first: heartbeats outnumber the messages of elections.
     private List<Type> unknown() {
         return types.values().stream()
                 .filter(type -> type.kind.isEmpty())
@@ -243,7 +232,7 @@ public final class UncountedMessages implements TraceSink {
         return types.values().stream().filter(type -> type.is(kind)).findFirst();
     }
 
-    /** The kinds for which an uncounted type may stand. */
+    /// The kinds for which an uncounted type may stand.
     private List<String> missingKinds() {
         return LIKELY_NAMES.keySet().stream()
                 .filter(kind -> kind.equals(ElectionCost.OK)
@@ -258,7 +247,7 @@ public final class UncountedMessages implements TraceSink {
                 .toList();
     }
 
-    /** If no name suggests the start of an election, any other type may be the start. */
+    /// If no name suggests the start of an election, any other type may be the start.
     private boolean answersElections(Type type) {
         boolean isStartUnknown =
                 !hasElection() && guesses(ElectionCost.ELECTION).isEmpty();

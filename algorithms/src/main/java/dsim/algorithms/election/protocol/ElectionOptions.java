@@ -6,7 +6,7 @@ import dsim.codec.Transport;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Parameters of elections among nodes that know each other from the start. */
+/// Parameters of elections among nodes that know each other from the start.
 public record ElectionOptions(
         @Param(value = "hold an election at start if no leader is known", byDefault = "true")
         boolean electOnStart,
@@ -31,16 +31,14 @@ public record ElectionOptions(
         @SetByDsim
         Optional<Duration> lateAfter) {
 
-    /** Whether a node that starts without a leader holds an election. A restarted node is late too. */
+    /// Whether a node that starts without a leader holds an election. A restarted node is late too.
     public boolean elects(boolean isLate) {
         return electOnStart || (electIfLate && isLate);
     }
 
-    /**
-     * Checks that an answer can arrive before the announcement is given up.
-     *
-     * @throws IllegalArgumentException if {@code coordinatorWithin} is not longer than {@code answerWithin}
-     */
+    /// Checks that an answer can arrive before the announcement is given up.
+    ///
+    /// @throws IllegalArgumentException if `coordinatorWithin` is not longer than `answerWithin`
     public static void checkWaits(Duration answerWithin, Duration coordinatorWithin) {
         if (coordinatorWithin.compareTo(answerWithin) <= 0) {
             throw new IllegalArgumentException("coordinator-within has to be longer than answer-within: "

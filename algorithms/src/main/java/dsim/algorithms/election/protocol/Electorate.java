@@ -15,10 +15,8 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/**
- * All nodes that can vote and be elected, live or dead, and the order that decides who wins. Nodes of a group share
- * one.
- */
+/// All nodes that can vote and be elected, live or dead, and the order that decides who wins. Nodes of a group share
+/// one.
 public final class Electorate {
 
     private final IdOrder order;
@@ -28,10 +26,10 @@ public final class Electorate {
     private final ImmutableMap<ProcessId, Integer> places;
     private final ImmutableMap<Address, Member> byAddress;
 
-    /** When the members first start; empty if that is not planned. */
+    /// When the members first start; empty if that is not planned.
     private final ImmutableMap<ProcessId, Duration> starts;
 
-    /** Members that start after this time are late. */
+    /// Members that start after this time are late.
     private final Duration lastTimelyStart;
 
     private final Duration lastStart;
@@ -70,9 +68,7 @@ public final class Electorate {
         return sorted.isEmpty() ? Duration.ZERO : sorted.getLast();
     }
 
-    /**
-     * All nodes that run the algorithm of a group, in the order of the scenario. Without identities they are numbered.
-     */
+    /// All nodes that run the algorithm of a group, in the order of the scenario. Without identities they are numbered.
     public static Electorate of(ElectionOptions options, GroupContext<?> group) {
         ImmutableList<Member> members = members(group.allNodes(), group.identities(ProcessId.class));
         ImmutableList<Duration> starts = ImmutableList.copyOf(group.starts());
@@ -101,43 +97,37 @@ public final class Electorate {
         return members;
     }
 
-    /** The member that wins if all are alive. */
+    /// The member that wins if all are alive.
     public Member highest() {
         return ladder.getLast();
     }
 
-    /**
-     * The leader that a member assumes at its first start with {@link InitialLeader#HIGHEST}: the highest of the
-     * members that are not late. If a higher member is late, the leader will change, so a latecomer can assume none.
-     */
+    /// The leader that a member assumes at its first start with [InitialLeader#HIGHEST]: the highest of the members
+    /// that are not late. If a higher member is late, the leader will change, so a latecomer can assume none.
     public Optional<ProcessId> initialLeaderOf(ProcessId member) {
         return startsLate(member) && startsLate(highest().id()) ? Optional.empty() : Optional.of(highestAtFirst);
     }
 
-    /**
-     * Whether a member starts after a pause in the starts. Members that start in quick succession count as starting
-     * together.
-     */
+    /// Whether a member starts after a pause in the starts. Members that start in quick succession count as starting
+    /// together.
     public boolean startsLate(ProcessId member) {
         return starts.getOrDefault(member, Duration.ZERO).compareTo(lastTimelyStart) > 0;
     }
 
-    /** Whether no member starts later than this member. */
+    /// Whether no member starts later than this member.
     public boolean startsLast(ProcessId member) {
         return lastStart.equals(starts.getOrDefault(member, lastStart));
     }
 
-    /** The members that win against an id, lowest first. The id need not belong to a member. */
+    /// The members that win against an id, lowest first. The id need not belong to a member.
     public ImmutableList<Member> above(ProcessId id) {
         int rung = Collections.binarySearch(Lists.transform(ladder, Member::id), id, order);
         return ladder.subList(rung < 0 ? -rung - 1 : rung + 1, ladder.size());
     }
 
-    /**
-     * All members in the order of the ring, from the successor of an id to its owner.
-     *
-     * @throws IllegalArgumentException if no member has the id
-     */
+    /// All members in the order of the ring, from the successor of an id to its owner.
+    ///
+    /// @throws IllegalArgumentException if no member has the id
     public ImmutableList<Member> successors(ProcessId id) {
         Integer place = places.get(id);
         if (place == null) {
@@ -146,7 +136,7 @@ public final class Electorate {
         return twiceRound.subList(place + 1, place + 1 + members.size());
     }
 
-    /** All other members, lowest first. */
+    /// All other members, lowest first.
     public Iterable<Member> others(ProcessId id) {
         return Iterables.filter(ladder, member -> !member.id().equals(id));
     }
@@ -159,11 +149,9 @@ public final class Electorate {
         return Optional.ofNullable(byAddress.get(address));
     }
 
-    /**
-     * The id of the member at an address.
-     *
-     * @throws IllegalArgumentException if there is none
-     */
+    /// The id of the member at an address.
+    ///
+    /// @throws IllegalArgumentException if there is none
     public ProcessId idAt(Address address) {
         return at(address)
                 .orElseThrow(() -> new IllegalArgumentException("not a member of the electorate: " + address))

@@ -2,10 +2,8 @@ package dsim.algorithms.election.protocol;
 
 import java.util.Comparator;
 
-/**
- * The order of process ids, which decides the winner of an election. As a comparator it sorts the winner last; "above"
- * means closer to winning, in either order.
- */
+/// The order of process ids, which decides the winner of an election. As a comparator it sorts the winner last; "above"
+/// means closer to winning, in either order.
 public enum IdOrder implements Comparator<ProcessId> {
     LARGEST,
 

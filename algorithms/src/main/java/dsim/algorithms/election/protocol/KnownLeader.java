@@ -7,7 +7,7 @@ import dsim.algorithms.election.protocol.ElectionObservation.ElectionStarted;
 import dsim.algorithms.election.protocol.ElectionObservation.LeaderLost;
 import java.util.Optional;
 
-/** The leader that a node knows, if any. Changes are emitted as observations. */
+/// The leader that a node knows, if any. Changes are emitted as observations.
 public final class KnownLeader {
 
     private final ProcessId self;
@@ -27,7 +27,7 @@ public final class KnownLeader {
         return id.isPresent() && id.get().equals(self);
     }
 
-    /** Another node leads from now, or the node itself. */
+    /// Another node leads from now, or the node itself.
     public void accept(ProcessId leader) {
         if (!id.equals(Optional.of(leader))) {
             id = Optional.of(leader);
@@ -42,13 +42,13 @@ public final class KnownLeader {
         forget();
     }
 
-    /** An election begins: no leader is known until it ends. */
+    /// An election begins: no leader is known until it ends.
     public void startElection() {
         forget();
         context.emit(new ElectionStarted());
     }
 
-    /** No leader is known any more. */
+    /// No leader is known any more.
     public void forget() {
         id = Optional.empty();
     }

@@ -7,16 +7,14 @@ import dsim.actor.HostContext;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * The probes by which a node watches its leader between elections. A follower probes its leader, and only a leader
- * answers. A leader probes the nodes above it, so that two leaders find each other after a partition.
- *
- * @param <M> the messages of the algorithm
- * @param <T> its timers
- */
+/// The probes by which a node watches its leader between elections. A follower probes its leader, and only a leader
+/// answers. A leader probes the nodes above it, so that two leaders find each other after a partition.
+///
+/// @param <M> the messages of the algorithm
+/// @param <T> its timers
 public final class LeaderProbes<M, T> {
 
-    /** The messages, timers and times that an algorithm uses for probes. */
+    /// The messages, timers and times that an algorithm uses for probes.
     public record Protocol<M, T>(
             M probe, M answer, T nextProbe, T timeout, Optional<Duration> probeEvery, Duration answerWithin) {}
 
@@ -27,18 +25,16 @@ public final class LeaderProbes<M, T> {
     private final PendingTimer<T> timer;
     private final Runnable elect;
 
-    /** Whether the latest probes went to all nodes, and no leader has answered yet. */
+    /// Whether the latest probes went to all nodes, and no leader has answered yet.
     private boolean isLookingForLeader;
 
-    /** The leader that every new process assumes, if there is one. */
+    /// The leader that every new process assumes, if there is one.
     private Optional<ProcessId> assumed = Optional.empty();
 
-    /**
-     * The probes of one node.
-     *
-     * @param timer shared with the election, which ends the probes by setting it
-     * @param elect starts an election
-     */
+    /// The probes of one node.
+    ///
+    /// @param timer shared with the election, which ends the probes by setting it
+    /// @param elect starts an election
     public LeaderProbes(
             Protocol<M, T> protocol,
             Electorate electorate,
@@ -54,7 +50,7 @@ public final class LeaderProbes<M, T> {
         this.elect = elect;
     }
 
-    /** Waits for the next probe, if there is a node to probe. */
+    /// Waits for the next probe, if there is a node to probe.
     public void schedule() {
         timer.cancel();
         if (protocol.probeEvery().isPresent() && !probed().isEmpty()) {
@@ -62,10 +58,9 @@ public final class LeaderProbes<M, T> {
         }
     }
 
-    /**
-     * Lets a node that starts without an election ask whether other processes have a leader already. If nobody answers,
-     * nothing follows, so a group that starts for the first time sends the same election messages as in the simulator.
-     */
+    /// Lets a node that starts without an election ask whether other processes have a leader already. If nobody
+    /// answers, nothing follows, so a group that starts for the first time sends the same election messages as in the
+    /// simulator.
     public void lookForLeader() {
         if (context.hasOtherProcesses()) {
             assumed = leader.id();
@@ -73,7 +68,7 @@ public final class LeaderProbes<M, T> {
         }
     }
 
-    /** Probes all other nodes, of which only a leader answers. */
+    /// Probes all other nodes, of which only a leader answers.
     public void askForLeader() {
         isLookingForLeader = true;
         electorate
@@ -105,20 +100,16 @@ public final class LeaderProbes<M, T> {
         }
     }
 
-    /**
-     * A leader probes its follower only from a new process, which looks for a leader. An answer from below makes it
-     * hold an election.
-     */
+    /// A leader probes its follower only from a new process, which looks for a leader. An answer from below makes it
+    /// hold an election.
     private boolean hasForgottenThatItLeads(Address prober) {
         return context.adaptsToOtherProcesses()
                 && !leader.id().equals(assumed)
                 && probed().stream().anyMatch(member -> member.address().equals(prober));
     }
 
-    /**
-     * Handles the answer to a probe, also after {@link #lookForLeader}. From the answer to a regular probe, a follower
-     * learns that its leader is alive, and a leader learns of a higher node.
-     */
+    /// Handles the answer to a probe, also after [#lookForLeader]. From the answer to a regular probe, a follower
+    /// learns that its leader is alive, and a leader learns of a higher node.
     public void onAnswer(Address from) {
         if (isLookingForLeader) {
             onLeaderFound(electorate.idAt(from));
@@ -131,10 +122,8 @@ public final class LeaderProbes<M, T> {
         }
     }
 
-    /**
-     * Handles an unanswered probe. A follower learns that its leader has failed, and a leader learns that it has no
-     * rival.
-     */
+    /// Handles an unanswered probe. A follower learns that its leader has failed, and a leader learns that it has no
+    /// rival.
     public void onTimeout() {
         if (leader.isSelf()) {
             schedule();
@@ -144,7 +133,7 @@ public final class LeaderProbes<M, T> {
         }
     }
 
-    /** A disconnected leader will not answer. */
+    /// A disconnected leader will not answer.
     public void onDisconnect(Address peer) {
         if (timer.isFor(protocol.timeout())
                 && !leader.isSelf()

@@ -2,5 +2,5 @@ package dsim.algorithms.election.protocol;
 
 import dsim.actor.Address;
 
-/** A node that can vote and be elected. */
+/// A node that can vote and be elected.
 public record Member(ProcessId id, Address address) {}

@@ -8,16 +8,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The members whose processes rank the nodes the other way round, as far as one node knows. */
+/// The members whose processes rank the nodes the other way round, as far as one node knows.
 public final class OppositeOrders {
 
-    /** A member has turned out not to use this node's order. */
+    /// A member has turned out not to use this node's order.
     public record OrderDiffers(Address member, IdOrder own) implements Observation {}
 
-    /** A member whose order differed now uses this node's order, presumably after a restart. */
+    /// A member whose order differed now uses this node's order, presumably after a restart.
     public record OrderAgrees(Address member) implements Observation {}
 
-    /** Two nodes that differ tell each other so. Without this pause, they would never stop. */
+    /// Two nodes that differ tell each other so. Without this pause, they would never stop.
     private static final Duration TELL_AGAIN_AFTER = Duration.ofSeconds(1);
 
     private final IdOrder order;
@@ -25,7 +25,7 @@ public final class OppositeOrders {
     private final Consumer<Address> tell;
     private final Map<Address, Duration> toldAt = new HashMap<>();
 
-    /** {@code tell} sends a member a message from which the member can see this node's order. */
+    /// `tell` sends a member a message from which the member can see this node's order.
     public OppositeOrders(IdOrder order, Context<?, ?> context, Consumer<Address> tell) {
         this.order = order;
         this.context = context;
@@ -36,7 +36,7 @@ public final class OppositeOrders {
         return toldAt.containsKey(member);
     }
 
-    /** Notes a message that shows whether its sender uses this node's order. */
+    /// Notes a message that shows whether its sender uses this node's order.
     public void onEvidence(Address sender, boolean agrees) {
         if (!agrees) {
             onDifference(sender);

@@ -4,11 +4,9 @@ import dsim.actor.Context;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * The one timer that a node waits for, if any: setting another one cancels it.
- *
- * @param <T> the timers of the algorithm
- */
+/// The one timer that a node waits for, if any: setting another one cancels it.
+///
+/// @param <T> the timers of the algorithm
 public final class PendingTimer<T> {
 
     private final Context<?, T> context;
@@ -33,7 +31,7 @@ public final class PendingTimer<T> {
         timer = Optional.empty();
     }
 
-    /** To be called when the timer has fired. */
+    /// To be called when the timer has fired.
     public void fired() {
         timer = Optional.empty();
     }

@@ -3,13 +3,11 @@ package dsim.algorithms.election.protocol;
 import dsim.algorithm.Param;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The identity of a process: compared by days, then by SU id. A process that is known by a plain number has the SU id
- * 0.
- *
- * @param days not negative
- * @param suId not negative
- */
+/// The identity of a process: compared by days, then by SU id. A process that is known by a plain number has the SU
+/// id 0.
+///
+/// @param days not negative
+/// @param suId not negative
 public record ProcessId(
         @Param(value = "days to the next birthday; compared first", min = "0", max = "366")
         long days,
@@ -24,12 +22,12 @@ public record ProcessId(
         }
     }
 
-    /** The identity that is a plain number. */
+    /// The identity that is a plain number.
     public static ProcessId of(long number) {
         return new ProcessId(number, 0);
     }
 
-    /** Compares by days, then by SU id. {@link IdOrder} defines which end wins. */
+    /// Compares by days, then by SU id. [IdOrder] defines which end wins.
     @Override
     public int compareTo(ProcessId other) {
         int byDays = Long.compare(days, other.days);

@@ -19,15 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Explains Bully, with or without a GCD: a node gives way to a stronger node that it hears from, and wins if it gets no
- * OK.
- */
+/// Explains Bully, with or without a GCD: a node gives way to a stronger node that it hears from, and wins if it gets
+/// no OK.
 public final class BullyReasons extends ElectionReasons {
 
-    /** One node's attempt to lead. It lasts from the start of its election until it gives way. */
+    /// One node's attempt to lead. It lasts from the start of its election until it gives way.
     private static final class Attempt {
-        /** The result of each ELECTION so far, by the name of its receiver. */
+        /// The result of each ELECTION so far, by the name of its receiver.
         final Map<String, String> results = new HashMap<>();
 
         Optional<Address> answerer = Optional.empty();
@@ -37,12 +35,10 @@ public final class BullyReasons extends ElectionReasons {
     private final Object coordinatorTimeout;
     private final Map<String, Attempt> attempts = new HashMap<>();
 
-    /**
-     * Observes a run from its start.
-     *
-     * @param words the messages of an election, each with its word in {@link ElectionCost}
-     * @param coordinatorTimeout the timer that a node sets when it has accepted an OK
-     */
+    /// Observes a run from its start.
+    ///
+    /// @param words the messages of an election, each with its word in [ElectionCost]
+    /// @param coordinatorTimeout the timer that a node sets when it has accepted an OK
     public BullyReasons(ElectionAppearances picture, ImmutableMap<Class<?>, String> words, Object coordinatorTimeout) {
         super(picture);
         this.words = words;
@@ -102,7 +98,7 @@ public final class BullyReasons extends ElectionReasons {
         return withResults(member, attempt, member.self(), because);
     }
 
-    /** Returns no reason if the sender of the OK is unknown, as it can be in a live run. */
+    /// Returns no reason if the sender of the OK is unknown, as it can be in a live run.
     private Optional<Reason> afterOk(Joined member, Attempt attempt) {
         Optional<String> sender = attempt.answerer.map(Address::name);
         String because = "an OK has come from a member with a " + stronger(member) + " id";

@@ -25,10 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Shows the leader of each node, and which nodes are electing. A wrong leader stands out, but waiting for a leader is
- * neutral.
- */
+/// Shows the leader of each node, and which nodes are electing. A wrong leader stands out, but waiting for a leader is
+/// neutral.
 public final class ElectionAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private static final String WAITING = "no leader";
@@ -36,23 +34,23 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
     private final Leadership leadership = new Leadership();
     private final Map<ProcessId, Address> nodes = new HashMap<>();
 
-    /** Where members listen: also those in other programs, and nodes that have not joined yet. */
+    /// Where members listen: also those in other programs, and nodes that have not joined yet.
     private final Map<ProcessId, Address> listeners = new HashMap<>();
 
     private final Set<Address> members = new HashSet<>();
     private final Set<Address> electing = new HashSet<>();
-    /** The running leaders, in the order in which they began to lead. */
+    /// The running leaders, in the order in which they began to lead.
     private final List<Address> bySeniority = new ArrayList<>();
 
     private IdOrder order = IdOrder.LARGEST;
 
-    /** Whether a node has started an election since all agreed. */
+    /// Whether a node has started an election since all agreed.
     private boolean hasElected;
 
-    /** The places of the nodes on their ring, as shares of a turn; empty if they form no ring. */
+    /// The places of the nodes on their ring, as shares of a turn; empty if they form no ring.
     private final Map<Address, Double> turns = new HashMap<>();
 
-    /** The appearances of an election on a ring. Beside other algorithms, the picture has no room for the ring. */
+    /// The appearances of an election on a ring. Beside other algorithms, the picture has no room for the ring.
     public static ElectionAppearances onRing(Deployment<?> run) {
         ElectionAppearances appearances = new ElectionAppearances();
         List<Address> ring = run.others().isEmpty() ? run.nodes() : List.of();
@@ -62,25 +60,25 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         return appearances;
     }
 
-    /** Notes where a member listens. Returns whether it is no node of this election. */
+    /// Notes where a member listens. Returns whether it is no node of this election.
     public boolean learn(ProcessId id, Address listener) {
         listeners.put(id, listener);
         return !nodes.containsKey(id);
     }
 
-    /** The addresses of all known members, including the members of other programs. */
+    /// The addresses of all known members, including the members of other programs.
     Map<ProcessId, Address> addresses() {
         Map<ProcessId, Address> all = new HashMap<>(listeners);
         all.putAll(nodes);
         return all;
     }
 
-    /** The status of the node with an id; empty for a member of another program. */
+    /// The status of the node with an id; empty for a member of another program.
     Optional<MemberStatus> status(ProcessId id) {
         return Optional.ofNullable(nodes.get(id)).map(leadership::status);
     }
 
-    /** The name of the node with an id; the id itself for a member of another program. */
+    /// The name of the node with an id; the id itself for a member of another program.
     public String nameOf(ProcessId id) {
         return Optional.ofNullable(nodes.getOrDefault(id, listeners.get(id)))
                 .map(Address::name)
@@ -129,7 +127,7 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         return ImmutableMap.copyOf(changed);
     }
 
-    /** The agreement has begun or ended, or the first election since then has started. */
+    /// The agreement has begun or ended, or the first election since then has started.
     private String news(TraceEvent event, Appearance own) {
         if (leadership.isAgreed()) {
             return leadership.live() < 2
@@ -152,7 +150,7 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         return node + " " + (own.pointer().isPresent() ? own.label() : own.group());
     }
 
-    /** The label begins with the member's id, unless the node's name already shows the id. */
+    /// The label begins with the member's id, unless the node's name already shows the id.
     Appearance of(MemberStatus member) {
         String id = member.self().toString();
         boolean isInName = member.node().host().replaceFirst("^\\D+", "").equals(id);
@@ -198,7 +196,7 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
                 .max((one, other) -> order.compare(one.self(), other.self()));
     }
 
-    /** On a ring, a node may learn who has won before the winner does. */
+    /// On a ring, a node may learn who has won before the winner does.
     private Appearance follower(ProcessId id, Function<String, Appearance> labelled) {
         Address leader = nodes.get(id);
         if (leader == null) {

@@ -22,10 +22,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Describes an election in the words of the textbooks: who crashes and returns, who misses the coordinator, who sends
- * what to whom, and who becomes the coordinator. Observes a run from its start.
- */
+/// Describes an election in the words of the textbooks: who crashes and returns, who misses the coordinator, who sends
+/// what to whom, and who becomes the coordinator. Observes a run from its start.
 public final class ElectionNarration implements Function<TraceEvent, Optional<String>>, NamingNarrator {
 
     private static final int ELSEWHERE_MAX = 10_000;
@@ -35,33 +33,29 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
     private final Map<Address, ProcessId> ids = new LinkedHashMap<>();
     private final Map<String, ProcessId> elsewhere = new HashMap<>();
 
-    /** The ids of nodes that need not have joined here, because another process may run them. */
+    /// The ids of nodes that need not have joined here, because another process may run them.
     private final Map<Address, ProcessId> listed = new LinkedHashMap<>();
 
     private boolean someoneElected;
     private Optional<Object> answerTimeout = Optional.empty();
 
-    /**
-     * A narration of a protocol.
-     *
-     * @param words the messages that are narrated, each with its name
-     */
+    /// A narration of a protocol.
+    ///
+    /// @param words the messages that are narrated, each with its name
     public ElectionNarration(ImmutableMap<Class<?>, String> words) {
         this(words, _ -> "");
     }
 
-    /**
-     * A narration of a protocol whose messages have a content to show.
-     *
-     * @param words the messages that are narrated, each with its name
-     * @param content what follows the name, with a leading space
-     */
+    /// A narration of a protocol whose messages have a content to show.
+    ///
+    /// @param words the messages that are narrated, each with its name
+    /// @param content what follows the name, with a leading space
     public ElectionNarration(ImmutableMap<Class<?>, String> words, Function<Object, String> content) {
         this.words = words;
         this.content = content;
     }
 
-    /** Also tells when the timer fires with which a node of Bully waits for an OK. */
+    /// Also tells when the timer fires with which a node of Bully waits for an OK.
     public ElectionNarration withAnswerTimeout(Object timer) {
         answerTimeout = Optional.of(timer);
         return this;
@@ -107,7 +101,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
         });
     }
 
-    /** Notes where members listen, so that members of other programs are always named by their ids. */
+    /// Notes where members listen, so that members of other programs are always named by their ids.
     public void learn(Map<ProcessId, Address> members) {
         members.forEach((id, listener) -> {
             if (listed.size() + elsewhere.size() >= ELSEWHERE_MAX) {
@@ -125,7 +119,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
         return id == null ? node.name() : id.toString();
     }
 
-    /** The name of the node with an id; the id itself for a member of another program. */
+    /// The name of the node with an id; the id itself for a member of another program.
     public String name(ProcessId id) {
         return Stream.concat(ids.entrySet().stream(), listed.entrySet().stream())
                 .filter(member -> member.getValue().equals(id))

@@ -22,13 +22,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Adds sketches to the picture of an election, which say why a node gives way and why the winner wins. A subclass reads
- * the reasons from the messages of its algorithm.
- *
- * <p>Play dwells on sketches, so they are rare. After each join or fault, only the first node that gives way gets a
- * sketch. The same win is shown once between two faults. A long series of faults is explained only at first.
- */
+/// Adds sketches to the picture of an election, which say why a node gives way and why the winner wins. A subclass
+/// reads the reasons from the messages of its algorithm.
+///
+/// Play dwells on sketches, so they are rare. After each join or fault, only the first node that gives way gets a
+/// sketch. The same win is shown once between two faults. A long series of faults is explained only at first.
 public abstract class ElectionReasons implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private static final int STRONGEST_SHOWN = 8;
@@ -37,14 +35,12 @@ public abstract class ElectionReasons implements Function<TraceEvent, Map<Addres
     private static final ImmutableSet<Kind> FAULTS =
             ImmutableSet.of(Kind.CRASH, Kind.PAUSE, Kind.RESUME, Kind.FAULT, Kind.FAULT_END);
 
-    /**
-     * The reason why a node wins or gives way.
-     *
-     * @param stronger the node itself if it wins, and otherwise the member to which it gives way
-     * @param because the clause that ends the caption
-     * @param heading the heading of the column with the evidence
-     * @param evidence a few words about each member
-     */
+    /// The reason why a node wins or gives way.
+    ///
+    /// @param stronger the node itself if it wins, and otherwise the member to which it gives way
+    /// @param because the clause that ends the caption
+    /// @param heading the heading of the column with the evidence
+    /// @param evidence a few words about each member
     public record Reason(ProcessId stronger, String because, String heading, Function<ProcessId, String> evidence) {}
 
     final ElectionAppearances picture;
@@ -58,7 +54,7 @@ public abstract class ElectionReasons implements Function<TraceEvent, Map<Addres
         this.picture = picture;
     }
 
-    /** Follows an event of a member, and returns a reason if the member wins or gives way in this event. */
+    /// Follows an event of a member, and returns a reason if the member wins or gives way in this event.
     protected abstract Optional<Reason> follow(TraceEvent event, Joined member);
 
     @Override
@@ -135,7 +131,7 @@ public abstract class ElectionReasons implements Function<TraceEvent, Map<Addres
         return member.paused() ? "paused" : "running";
     }
 
-    /** The word for the id that wins by a member's configuration. */
+    /// The word for the id that wins by a member's configuration.
     protected static String strongest(Joined member) {
         return member.order() == IdOrder.LARGEST ? "largest" : "smallest";
     }

@@ -8,7 +8,7 @@ import dsim.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
 
-/** Whom a node of an election takes for the leader. */
+/// Whom a node of an election takes for the leader.
 public final class LeaderResult implements NodeResult {
 
     private final Map<Address, Object> identities;

@@ -14,17 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Names the messages behind a false alarm: the probe or answer that the node has missed, and a loss between the old
- * leader and its rival. A message counts only if the run shows its loss or its late arrival.
- */
+/// Names the messages behind a false alarm: the probe or answer that the node has missed, and a loss between the old
+/// leader and its rival. A message counts only if the run shows its loss or its late arrival.
 final class MissedMessages {
-    /** One probe with its answer. */
+    /// One probe with its answer.
     private static final class Exchange {
         private final Address prober;
         private final Address leader;
 
-        /** The name of the probe, or of its answer once that is sent. */
+        /// The name of the probe, or of its answer once that is sent.
         private String message;
 
         private boolean isGivenUp;
@@ -44,12 +42,12 @@ final class MissedMessages {
     private final Map<Long, Exchange> underWay = new HashMap<>();
     private final Map<Moment, Exchange> alarms = new HashMap<>();
 
-    /** The alarm since which no node has become leader, and the messages lost since then, by sender and receiver. */
+    /// The alarm since which no node has become leader, and the messages lost since then, by sender and receiver.
     private Optional<Exchange> open = Optional.empty();
 
     private final Map<List<Address>, String> losses = new HashMap<>();
 
-    /** The latest delivery, and its exchange if the message was a probe. A reaction to a message is no probe. */
+    /// The latest delivery, and its exchange if the message was a probe. A reaction to a message is no probe.
     private Optional<Moment> delivery = Optional.empty();
 
     private Optional<Exchange> answering = Optional.empty();
@@ -111,12 +109,12 @@ final class MissedMessages {
                 + sent.peer().host();
     }
 
-    /** A clause such as {@code p6's ProbeAnswer to p3 was lost}; empty if the run does not show the cause. */
+    /// A clause such as `p6's ProbeAnswer to p3 was lost`; empty if the run does not show the cause.
     Optional<String> causeOfAlarm(Address node, long nanos) {
         return Optional.ofNullable(alarms.get(new Moment(node, nanos))).flatMap(alarm -> alarm.cause);
     }
 
-    /** A sentence, after a space, if a rival has won after it has lost touch with the old leader. Else it is empty. */
+    /// A sentence, after a space, if a rival has won after it has lost touch with the old leader. Else it is empty.
     String sequelOfAlarm(Address node, long nanos) {
         return Optional.ofNullable(alarms.get(new Moment(node, nanos)))
                 .map(alarm -> alarm.sequel)

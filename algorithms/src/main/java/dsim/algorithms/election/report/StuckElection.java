@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Says what nobody has noticed if nodes without probes end a run in disagreement. */
+/// Says what nobody has noticed if nodes without probes end a run in disagreement.
 public final class StuckElection implements ReportObserver, StateSink {
 
     private final boolean hasProbes;
@@ -31,7 +31,7 @@ public final class StuckElection implements ReportObserver, StateSink {
     private Optional<Address> leader = Optional.empty();
     private OptionalLong crashedAtNanos = OptionalLong.empty();
 
-    /** Observes nodes whose configuration has the parameter {@code probe-every}. */
+    /// Observes nodes whose configuration has the parameter `probe-every`.
     public <C> StuckElection(Deployment<C> run, Function<C, Optional<Duration>> probeEvery) {
         this.hasProbes = run.groups().stream()
                 .anyMatch(group -> probeEvery.apply(group.config()).isPresent());

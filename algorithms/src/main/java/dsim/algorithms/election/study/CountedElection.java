@@ -5,13 +5,11 @@ import dsim.algorithms.election.history.ElectionCost;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import java.util.Optional;
 
-/**
- * An election and its cost.
- *
- * @param comparisons the comparisons of the election's algorithm
- * @param areAllStarters whether each node was the starter once
- * @param acks the number of acknowledgements, which {@code measured} leaves out
- */
+/// An election and its cost.
+///
+/// @param comparisons the comparisons of the election's algorithm
+/// @param areAllStarters whether each node was the starter once
+/// @param acks the number of acknowledgements, which `measured` leaves out
 record CountedElection(
         ClosedForms algorithm,
         ImmutableList<Comparison> comparisons,
@@ -31,7 +29,7 @@ record CountedElection(
         return measured.total().all();
     }
 
-    /** The number of crashed nodes; empty if the election belongs to no comparison. */
+    /// The number of crashed nodes; empty if the election belongs to no comparison.
     Optional<Integer> dead() {
         return comparisons.stream()
                 .filter(each -> each.trials().contains(trial.situation()))

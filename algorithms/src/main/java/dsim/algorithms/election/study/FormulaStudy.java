@@ -23,25 +23,19 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Counts the messages of elections on a network that loses nothing, to compare them with the formulas.
- *
- * @param initiators how many starting nodes to try in a large network; empty for all
- * @param placements the seeds of the random orders on a ring
- */
+/// Counts the messages of elections on a network that loses nothing, to compare them with the formulas.
+///
+/// @param initiators how many starting nodes to try in a large network; empty for all
+/// @param placements the seeds of the random orders on a ring
 record FormulaStudy(ImmutableSet<Integer> sizes, OptionalInt initiators, ImmutableList<Seed> placements) {
 
-    /**
-     * Up to this number of nodes, elections are cheap: each node starts one, and all are compared with their formulas.
-     */
+    /// Up to this number of nodes, elections are cheap: each node starts one, and all are compared with their formulas.
     static final int ALL_UP_TO = 64;
 
-    /**
-     * Up to this number of live nodes, it costs little to let each of them start an election after the leader's crash.
-     */
+    /// Up to this number of live nodes, it costs little to let each of them start an election after the leader's crash.
     static final int MEAN_UP_TO = 32;
 
-    /** An election to hold. */
+    /// An election to hold.
     private record Task(MeasuredElection algorithm, boolean areAllStarters, ElectionTrial trial) {}
 
     Document report(Trials trials) {
@@ -70,7 +64,7 @@ record FormulaStudy(ImmutableSet<Integer> sizes, OptionalInt initiators, Immutab
                 .document();
     }
 
-    /** The printed tables count only the live nodes, while the tables of JSON also count a crashed leader. */
+    /// The printed tables count only the live nodes, while the tables of JSON also count a crashed leader.
     private boolean isPrinted(Task task) {
         ImmutableList<Comparison> comparisons = task.algorithm().comparisons();
         return comparisons.isEmpty()
@@ -79,9 +73,7 @@ record FormulaStudy(ImmutableSet<Integer> sizes, OptionalInt initiators, Immutab
                                 && sizes.contains(task.trial().n() - each.dead()));
     }
 
-    /**
-     * The nodes that start an election, one at a time, evenly spread from 1 to n. The requested size decides how many.
-     */
+    /// The nodes that start an election, one at a time, evenly spread from 1 to n. The requested size decides how many.
     private ImmutableList<Integer> starters(int n, int size) {
         int count = size <= ALL_UP_TO ? n : Math.min(n, initiators.orElse(n));
         return IntStream.range(0, count)
@@ -96,11 +88,9 @@ record FormulaStudy(ImmutableSet<Integer> sizes, OptionalInt initiators, Immutab
                 .toList();
     }
 
-    /**
-     * The elections of a comparison with a number of live nodes beside the crashed nodes. They come on top of the
-     * requested elections, so only the best and the worst case are held, unless the others are needed for a mean that
-     * is cheap or was asked for.
-     */
+    /// The elections of a comparison with a number of live nodes beside the crashed nodes. They come on top of the
+    /// requested elections, so only the best and the worst case are held, unless the others are needed for a mean that
+    /// is cheap or was asked for.
     private List<Task> withLiveNodes(MeasuredElection algorithm, Comparison comparison, int live) {
         List<Task> all = tasks(algorithm, live + comparison.dead(), live).stream()
                 .filter(task -> comparison.trials().contains(task.trial().situation()))

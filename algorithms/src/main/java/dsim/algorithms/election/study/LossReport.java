@@ -29,21 +29,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The report of the study under loss. It has no verdict, because a failed election is one of its results.
- *
- * @param results by number of nodes, then by loss, then by algorithm
- * @param runs the number of seeds of each result
- * @param isComplete false after an interruption, when some seeds are missing
- */
+/// The report of the study under loss. It has no verdict, because a failed election is one of its results.
+///
+/// @param results by number of nodes, then by loss, then by algorithm
+/// @param runs the number of seeds of each result
+/// @param isComplete false after an interruption, when some seeds are missing
 record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, boolean isComplete) {
 
-    /** With more rows, a screen of 24 lines has room for only two lines of the conclusion. */
+    /// With more rows, a screen of 24 lines has room for only two lines of the conclusion.
     private static final int FEW_ROWS = 10;
 
     private static final int SENTENCES_BESIDE_TWO_LOSSES = 3;
 
-    /** With more rows, the screen has no room for the command of a failed run, which takes four lines. */
+    /// With more rows, the screen has no room for the command of a failed run, which takes four lines.
     private static final int ROWS_BESIDE_COMMAND = 5;
 
     private static final String WHOLE_RUN = LossTrial.LIMIT_SECONDS + " s";
@@ -98,7 +96,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         return results.size() <= ROWS_BESIDE_COMMAND;
     }
 
-    /** The failed runs to offer: the first of each algorithm, or a single run if the short answer shows it. */
+    /// The failed runs to offer: the first of each algorithm, or a single run if the short answer shows it.
     Stream<LossTrial.Run> failedRuns() {
         return Multimaps.index(results, LossResult::name).asMap().values().stream()
                 .flatMap(ofAlgorithm -> ofAlgorithm.stream()
@@ -113,7 +111,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 .toList();
     }
 
-    /** The conclusion at the highest loss. */
+    /// The conclusion at the highest loss.
     private Stream<String> shortConclusion(List<LossResult> ofSize, boolean namesSize) {
         List<String> all = conclusionsByLoss(ofSize).reversed().getFirst();
         int room = results.size() > FEW_ROWS ? 1 : SENTENCES_BESIDE_TWO_LOSSES;
@@ -214,7 +212,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         return !Double.isNaN(estimate.low());
     }
 
-    /** Both sides of the trade in 80 columns, which leave room for only one interval. */
+    /// Both sides of the trade in 80 columns, which leave room for only one interval.
     private Table summary(List<LossResult> ofSize) {
         return rows(title(ofSize, "first agreement, then all " + WHOLE_RUN), ofSize)
                 .numbers("", "reached", result -> percent(result.agreement().mean()) + " %")
@@ -279,7 +277,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 : cell(mean.estimate(), format);
     }
 
-    /** A form of an estimate that is short enough for three in a line, such as {@code 70.3 (65.5–74.7)}. */
+    /// A form of an estimate that is short enough for three in a line, such as `70.3 (65.5–74.7)`.
     private static Value cell(Estimate estimate, DoubleFunction<String> format) {
         if (Double.isNaN(estimate.mean())) {
             return Value.NONE;

@@ -9,16 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/**
- * The summary of a trial over all seeds. Each estimate has its 95 % interval, if the runs give one.
- *
- * @param messages the mean of the messages until the first agreement, over all runs
- * @param millis the mean time to agreement, over the runs that have agreed; not a number if there are none
- * @param election the mean of the messages that the formulas count; the rest are {@code acks} and {@code probes}
- * @param agreedShare the share of the whole run in which the nodes agree
- * @param totalMessages the messages of the whole run
- * @param failed the first run that has not reached agreement
- */
+/// The summary of a trial over all seeds. Each estimate has its 95 % interval, if the runs give one.
+///
+/// @param messages the mean of the messages until the first agreement, over all runs
+/// @param millis the mean time to agreement, over the runs that have agreed; not a number if there are none
+/// @param election the mean of the messages that the formulas count; the rest are `acks` and `probes`
+/// @param agreedShare the share of the whole run in which the nodes agree
+/// @param totalMessages the messages of the whole run
+/// @param failed the first run that has not reached agreement
 record LossResult(
         LossTrial trial,
         Proportion agreed,
@@ -55,12 +53,12 @@ record LossResult(
         return runs.stream().mapToDouble(value).average().orElseThrow();
     }
 
-    /** The percentage of the runs that have reached agreement. */
+    /// The percentage of the runs that have reached agreement.
     Estimate agreement() {
         return new Estimate(100.0 * agreed.hits() / agreed.trials(), 100 * agreed.low(), 100 * agreed.high());
     }
 
-    /** The percentage of the time in which the nodes agree. */
+    /// The percentage of the time in which the nodes agree.
     Estimate timeAgreed() {
         Estimate share = agreedShare.estimate();
         return new Estimate(100 * share.mean(), 100 * share.low(), 100 * share.high());

@@ -18,12 +18,10 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Measures how often elections end in agreement if messages are lost, how long it lasts, and what they cost. All
- * algorithms get the same seeds.
- *
- * @param sizes the numbers of live nodes
- */
+/// Measures how often elections end in agreement if messages are lost, how long it lasts, and what they cost. All
+/// algorithms get the same seeds.
+///
+/// @param sizes the numbers of live nodes
 record LossStudy(
         ImmutableSortedSet<Integer> sizes,
         ImmutableSortedSet<Double> losses,
@@ -64,10 +62,8 @@ record LossStudy(
                         .toList());
     }
 
-    /**
-     * Runs all trials with the first seed, then with the second, and so on. So the pace is steady, and shows how long
-     * the rest will take.
-     */
+    /// Runs all trials with the first seed, then with the second, and so on. So the pace is steady, and shows how long
+    /// the rest will take.
     private ImmutableList<LossTrial.Run> run(List<LossTrial> planned, SeededTrials trials) {
         List<Function<Seed, LossTrial.Run>> scenarios =
                 planned.stream().map(trial -> trial.prepare(trials)).toList();

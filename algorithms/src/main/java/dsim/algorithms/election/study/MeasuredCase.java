@@ -14,13 +14,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * The elections of an algorithm in one situation, and its closed forms there.
- *
- * @param comparison empty for the situation of its own choice, and if the sizes count only live nodes
- * @param variable what the number of messages depends on besides n
- * @param sizes by rising number of nodes
- */
+/// The elections of an algorithm in one situation, and its closed forms there.
+///
+/// @param comparison empty for the situation of its own choice, and if the sizes count only live nodes
+/// @param variable what the number of messages depends on besides n
+/// @param sizes by rising number of nodes
 record MeasuredCase(
         String algorithm,
         Optional<Comparison> comparison,
@@ -30,19 +28,17 @@ record MeasuredCase(
         ClosedForm worst,
         ImmutableList<Size> sizes) {
 
-    /** The smallest size that enters the fit of the growth. With fewer nodes, the lower-order terms bend the curve. */
+    /// The smallest size that enters the fit of the growth. With fewer nodes, the lower-order terms bend the curve.
     static final int FITTED_FROM = 16;
 
     private static final double LEVEL = 0.95;
 
-    /** With fewer nodes there are so few different counts that Student's t covers too rarely. */
+    /// With fewer nodes there are so few different counts that Student's t covers too rarely.
     private static final int ESTIMATED_FROM = 6;
 
-    /**
-     * The elections with n nodes, which differ in the starter or the order on the ring only.
-     *
-     * @param isConstant whether all such elections cost the same by the closed forms
-     */
+    /// The elections with n nodes, which differ in the starter or the order on the ring only.
+    ///
+    /// @param isConstant whether all such elections cost the same by the closed forms
     record Size(int n, ImmutableList<CountedElection> rows, boolean isConstant) {
 
         double best() {
@@ -53,7 +49,7 @@ record MeasuredCase(
             return rows.stream().mapToDouble(CountedElection::total).max().orElseThrow();
         }
 
-        /** The mean number of messages; empty if the number is known for some starters only. */
+        /// The mean number of messages; empty if the number is known for some starters only.
         OptionalDouble mean() {
             return summary().map(all -> OptionalDouble.of(all.mean())).orElse(OptionalDouble.empty());
         }
@@ -78,7 +74,7 @@ record MeasuredCase(
         }
     }
 
-    /** An algorithm in the situation of its {@link ClosedForms}, from all its elections. */
+    /// An algorithm in the situation of its [ClosedForms], from all its elections.
     static MeasuredCase own(List<CountedElection> rows) {
         ClosedForms forms = rows.getFirst().algorithm();
         return new MeasuredCase(
@@ -91,7 +87,7 @@ record MeasuredCase(
                 sizes(rows, row -> row.role() != Role.NONE, false));
     }
 
-    /** An algorithm in a situation in which it is compared, from all its elections. */
+    /// An algorithm in a situation in which it is compared, from all its elections.
     static MeasuredCase of(Comparison comparison, List<CountedElection> rows) {
         return new MeasuredCase(
                 rows.getFirst().algorithm().algorithm(),
@@ -117,7 +113,7 @@ record MeasuredCase(
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** This case at some numbers of live nodes, with sizes and formulas that leave out the crashed nodes. */
+    /// This case at some numbers of live nodes, with sizes and formulas that leave out the crashed nodes.
     MeasuredCase byLiveNodes(Collection<Integer> live) {
         return new MeasuredCase(
                 algorithm,
@@ -136,23 +132,23 @@ record MeasuredCase(
                 comparison.orElseThrow().byLiveNodes(form), m -> form.messages().applyAsDouble(nodes(m)));
     }
 
-    /** The first of the elections that needed the most messages with this number of live nodes. */
+    /// The first of the elections that needed the most messages with this number of live nodes.
     Optional<CountedElection> worstElection(int live) {
         return withLive(live)
                 .flatMap(size -> size.rows().stream().max(Comparator.comparingDouble(CountedElection::total)));
     }
 
-    /** The number of all nodes, n, at a number of live ones. */
+    /// The number of all nodes, n, at a number of live ones.
     int nodes(int live) {
         return live + comparison.map(Comparison::dead).orElse(0);
     }
 
-    /** The most messages that a simulated election needed with this number of live nodes; empty if there was none. */
+    /// The most messages that a simulated election needed with this number of live nodes; empty if there was none.
     Optional<Double> measuredWorst(int live) {
         return withLive(live).map(Size::worst);
     }
 
-    /** Like {@link #measuredWorst}, but acknowledgements count too. */
+    /// Like [#measuredWorst], but acknowledgements count too.
     Optional<Double> measuredWorstWithAcks(int live) {
         return withLive(live)
                 .flatMap(size -> size.rows().stream()
@@ -160,7 +156,7 @@ record MeasuredCase(
                         .max(Double::compare));
     }
 
-    /** The formula of the worst case with acknowledgements; empty if the algorithm sends none. */
+    /// The formula of the worst case with acknowledgements; empty if the algorithm sends none.
     Optional<String> formulaWithAcks() {
         return comparison.map(Comparison::worstWithAcks).filter(formula -> !formula.isEmpty());
     }

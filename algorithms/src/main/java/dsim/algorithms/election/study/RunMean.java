@@ -4,12 +4,10 @@ import dsim.document.Value.Estimate;
 import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
 
-/**
- * The mean of a value over some runs. All its numbers are NaN if there are no runs.
- *
- * @param least the lower end of the 95 % interval, or the smallest value if the runs give no interval
- * @param most the upper end of the interval, or else the largest value
- */
+/// The mean of a value over some runs. All its numbers are NaN if there are no runs.
+///
+/// @param least the lower end of the 95 % interval, or the smallest value if the runs give no interval
+/// @param most the upper end of the interval, or else the largest value
 record RunMean(Estimate estimate, double least, double most) {
 
     static RunMean of(double[] values) {
@@ -27,12 +25,12 @@ record RunMean(Estimate estimate, double least, double most) {
                 : new RunMean(estimate, estimate.low(), estimate.high());
     }
 
-    /** Whether the runs differ, but are too few for an interval. */
+    /// Whether the runs differ, but are too few for an interval.
     boolean needsMoreSeeds() {
         return Double.isNaN(estimate.low()) && least < most;
     }
 
-    /** Whether the whole interval lies below the interval of another mean. */
+    /// Whether the whole interval lies below the interval of another mean.
     boolean isClearlyBelow(RunMean other) {
         return most < other.least;
     }

@@ -12,21 +12,19 @@ import dsim.algorithms.gcd.protocol.GcdBullyConfig;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import java.util.function.Supplier;
 
-/**
- * Message counts of n members that join one after the other, each when the group has agreed, in closed form. Each holds
- * an election when it has joined. No member fails, no message is lost, and each member that receives an ELECTION
- * answers it and holds its own election once.
- *
- * <p>Source: derived from the algorithm of H. Garcia-Molina, IEEE Trans. Computers C-31(1), 1982. The k-th member finds
- * k − 1 others. If its identity is the highest, it announces itself to k − 1 members. If it is the lowest, d = k − 1
- * members are above it: d(d + 1)/2 ELECTION, as many OK, and k − 1 COORDINATOR by the highest. Messages to the GCD and
- * probes are not counted.
- */
+/// Message counts of n members that join one after the other, each when the group has agreed, in closed form. Each
+/// holds an election when it has joined. No member fails, no message is lost, and each member that receives an ELECTION
+/// answers it and holds its own election once.
+///
+/// Source: derived from the algorithm of H. Garcia-Molina, IEEE Trans. Computers C-31(1), 1982. The k-th member finds k
+/// − 1 others. If its identity is the highest, it announces itself to k − 1 members. If it is the lowest, d = k − 1
+/// members are above it: d(d + 1)/2 ELECTION, as many OK, and k − 1 COORDINATOR by the highest. Messages to the GCD and
+/// probes are not counted.
 public final class GcdTheory {
 
     private GcdTheory() {}
 
-    /** The cost of a run in which all elections are caused by members that join one after the other. */
+    /// The cost of a run in which all elections are caused by members that join one after the other.
     public static Supplier<ImmutableList<String>> of(Deployment<GcdBullyConfig> run, SharedAggregates shared) {
         ElectionHistory history = ElectionHistory.of(shared, GroupMessage.COUNTED);
         int n = run.nodes().size();
@@ -62,21 +60,17 @@ public final class GcdTheory {
                         + ElectionCost.text(descending(n).total().all()) + " (falling, n(n − 1)(2n + 5)/6)");
     }
 
-    /**
-     * Each identity is higher than those before it: n(n − 1)/2 messages, all of them announcements.
-     *
-     * @param n number of members, at least 1
-     */
+    /// Each identity is higher than those before it: n(n − 1)/2 messages, all of them announcements.
+    ///
+    /// @param n number of members, at least 1
     public static ElectionCost ascending(int n) {
         return cost(0, n * (n - 1.0) / 2);
     }
 
-    /**
-     * Each identity is lower than those before it: n(n² − 1)/6 ELECTION and OK each, n(n − 1)/2 COORDINATOR, together
-     * n(n − 1)(2n + 5)/6.
-     *
-     * @param n number of members, at least 1
-     */
+    /// Each identity is lower than those before it: n(n² − 1)/6 ELECTION and OK each, n(n − 1)/2 COORDINATOR, together
+    /// n(n − 1)(2n + 5)/6.
+    ///
+    /// @param n number of members, at least 1
     public static ElectionCost descending(int n) {
         return cost((n - 1.0) * n * (n + 1.0) / 6, n * (n - 1.0) / 2);
     }

@@ -27,15 +27,15 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Follows the clients of lab 1: their lists of members, and the replies to their greetings. */
+/// Follows the clients of lab 1: their lists of members, and the replies to their greetings.
 public final class Greetings implements MessageSink {
 
     public static final Aggregate<Greetings> OF_RUN = new Aggregate<>(Greetings::new);
 
-    /** A member's greeting, or the reason why none came. */
+    /// A member's greeting, or the reason why none came.
     public record Reply(Address member, String text, boolean isGreeting) {}
 
-    /** The facts that one client has reported since its last start. */
+    /// The facts that one client has reported since its last start.
     public static final class Client {
         public final String name;
         private final long startNanos;
@@ -55,7 +55,7 @@ public final class Greetings implements MessageSink {
             replies.add(reply);
         }
 
-        /** A reply for each listed member. The members that are still awaited come last. */
+        /// A reply for each listed member. The members that are still awaited come last.
         public List<Reply> replies() {
             List<Reply> all = new ArrayList<>(replies);
             String silence = "no answer before " + (hasCrashed ? "the client crashes" : "the end of the run");
@@ -67,7 +67,7 @@ public final class Greetings implements MessageSink {
             return replies.stream().filter(Reply::isGreeting).count();
         }
 
-        /** The reason why the client has no list of members. */
+        /// The reason why the client has no list of members.
         public Optional<String> withoutList() {
             return withoutList;
         }
@@ -80,7 +80,7 @@ public final class Greetings implements MessageSink {
     private final Set<String> names;
     private final Map<String, Client> clients = new LinkedHashMap<>();
 
-    /** The clients that have not finished their task, each with the reason. */
+    /// The clients that have not finished their task, each with the reason.
     private final Map<String, String> unfinished = new LinkedHashMap<>();
 
     private final SortedMap<String, Long> failuresByReason = new TreeMap<>();
@@ -134,17 +134,17 @@ public final class Greetings implements MessageSink {
         }
     }
 
-    /** The clients in the order of their first starts. */
+    /// The clients in the order of their first starts.
     public ImmutableList<Client> clients() {
         return ImmutableList.copyOf(clients.values());
     }
 
-    /** {@code greetings.failed}: the members that did not answer in time, by reason. */
+    /// `greetings.failed`: the members that did not answer in time, by reason.
     public Measurement failed() {
         return Measurement.counts(answers + failures, failuresByReason);
     }
 
-    /** {@code members-greeted}: each client has the list of members, and an answer or a failure for each member. */
+    /// `members-greeted`: each client has the list of members, and an answer or a failure for each member.
     public Condition membersGreeted() {
         return Condition.reading(this, _ -> unfinished.isEmpty(), Greetings::explanation, _ -> Optional.empty())
                 .judging("answer", () -> answers)

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Collects the members that the received messages of a run list. */
+/// Collects the members that the received messages of a run list.
 public final class ListedMembers implements MessageSink {
 
     private final Map<ProcessId, Address> members = new LinkedHashMap<>();

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.time.MonthDay;
 import java.time.temporal.ChronoUnit;
 
-/** A birthday, written {@code 05-15}. */
+/// A birthday, written `05-15`.
 public record Birthday(MonthDay day) {
 
     public static Birthday parse(String text) {
@@ -16,7 +16,7 @@ public record Birthday(MonthDay day) {
         }
     }
 
-    /** The days to the next birthday, 1 to 365: a GCD does not accept 0. */
+    /// The days to the next birthday, 1 to 365: a GCD does not accept 0.
     public long daysFrom(LocalDate today) {
         LocalDate next = day.atYear(today.getYear());
         return Math.min(

@@ -24,38 +24,34 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * The GCD and the other members of a recorded {@code live bully}, with their joins, outages and returns. Times are in
- * milliseconds.
- *
- * <p>The members that were already in the group get 5 s to elect a leader before the recorded nodes start. Later
- * members join at the recorded times, counted from that moment.
- *
- * <p>For {@code live bully}, dsim also has to infer when the other programs crashed. If a real program stopped
- * answering and never came back, the scenario crashes its node. If a program closed or changed its port and later
- * returned, the scenario keeps its node down until that return. A leader does not count as crashed just because it
- * ignored a probe, the message that asks whether it is alive.
- */
+/// The GCD and the other members of a recorded `live bully`, with their joins, outages and returns. Times are in
+/// milliseconds.
+///
+/// The members that were already in the group get 5 s to elect a leader before the recorded nodes start. Later members
+/// join at the recorded times, counted from that moment.
+///
+/// For `live bully`, dsim also has to infer when the other programs crashed. If a real program stopped answering and
+/// never came back, the scenario crashes its node. If a program closed or changed its port and later returned, the
+/// scenario keeps its node down until that return. A leader does not count as crashed just because it ignored a probe,
+/// the message that asks whether it is alive.
 public final class GroupModel implements LiveModel {
 
-    /** Members that the GCD already lists have this long to join and to elect a leader. */
+    /// Members that the GCD already lists have this long to join and to elect a leader.
     private static final long LEAD = 5000;
 
     private static final long BETWEEN_JOINS = 20;
 
-    /**
-     * A time in which nothing is heard of a member. Alone it shows no crash: the member may be slow, or ignore probes.
-     */
+    /// A time in which nothing is heard of a member. Alone it shows no crash: the member may be slow, or ignore probes.
     private static final class Silence {
         final long since;
 
-        /** Whether nothing listened at its address. */
+        /// Whether nothing listened at its address.
         boolean isRefused;
 
-        /** Whether it has joined again at another address. */
+        /// Whether it has joined again at another address.
         boolean hasMoved;
 
-        /** Whether a lower member has become the leader. */
+        /// Whether a lower member has become the leader.
         boolean isReplaced;
 
         Silence(long since) {
@@ -69,7 +65,7 @@ public final class GroupModel implements LiveModel {
         long lastHeard;
         boolean wasHeard;
 
-        /** The newest address at which it listens. */
+        /// The newest address at which it listens.
         String listener = "";
 
         Optional<Silence> silence = Optional.empty();
@@ -83,7 +79,7 @@ public final class GroupModel implements LiveModel {
 
     private final GcdBullyConfig config;
 
-    /** The recorded members, in the order of their names p1, p2, ..., p10. */
+    /// The recorded members, in the order of their names p1, p2, ..., p10.
     private final Map<Integer, ProcessId> own = new TreeMap<>();
 
     private final Map<ProcessId, Member> others = new LinkedHashMap<>();
@@ -140,7 +136,7 @@ public final class GroupModel implements LiveModel {
         }));
     }
 
-    /** Another program's member, which joins now if it is new. */
+    /// Another program's member, which joins now if it is new.
     private Optional<Member> member(ProcessId id) {
         if (own.containsValue(id)) {
             return Optional.empty();
@@ -150,7 +146,7 @@ public final class GroupModel implements LiveModel {
         return Optional.of(others.computeIfAbsent(id, _ -> new Member(name, start, hasJoined ? now : LEAD - 1)));
     }
 
-    /** A member that is heard again has been down only if its port shows it. */
+    /// A member that is heard again has been down only if its port shows it.
     private void onHeard(Member member) {
         member.silence
                 .filter(silence -> silence.hasMoved || (silence.isRefused && member.wasHeard))
@@ -163,7 +159,7 @@ public final class GroupModel implements LiveModel {
         member.lastHeard = now + 2;
     }
 
-    /** The present silence of a member, which begins at a time if there is none. */
+    /// The present silence of a member, which begins at a time if there is none.
     private static Silence silence(Member member, long since) {
         Silence silence = member.silence.orElseGet(
                 () -> new Silence(Math.max(since, Math.max(member.lastHeard, member.start + 1))));
@@ -176,7 +172,7 @@ public final class GroupModel implements LiveModel {
                 silence -> silence.isReplaced |= config.order().isAbove(id, leader)));
     }
 
-    /** The crashes of members that were never heard again. The recording may have ended just before an answer. */
+    /// The crashes of members that were never heard again. The recording may have ended just before an answer.
     private List<String> lastCrashes() {
         return others.values().stream()
                 .flatMap(member -> member
@@ -230,7 +226,7 @@ public final class GroupModel implements LiveModel {
                         "Outages that no recorded member noticed are missing."));
     }
 
-    /** Returns the check for agreement. If fewer than two members survive, agreement at any time is sufficient. */
+    /// Returns the check for agreement. If fewer than two members survive, agreement at any time is sufficient.
     private String agreement() {
         return own.size() + others.size() - lastCrashes().size() < 2
                 ? "{sometimes: leader-agreed}"

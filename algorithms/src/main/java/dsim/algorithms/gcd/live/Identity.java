@@ -4,11 +4,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The identity of a student, written {@code 20,1234567}, or {@code 20/1234567} as dsim prints it.
- *
- * @param givenDays the days to the birthday as the student has given them, 0 to 365
- */
+/// The identity of a student, written `20,1234567`, or `20/1234567` as dsim prints it.
+///
+/// @param givenDays the days to the birthday as the student has given them, 0 to 365
 public record Identity(long givenDays, long suId) {
 
     private static final Pattern SYNTAX = Pattern.compile("([0-9]{1,3})[,/]([1-9][0-9]{6})");
@@ -16,7 +14,7 @@ public record Identity(long givenDays, long suId) {
     private static final int FIRST_SU_ID = 1_000_000;
     private static final int SU_IDS = 9_000_000;
 
-    /** Days between the members of one command, so that some are above and some below the first. */
+    /// Days between the members of one command, so that some are above and some below the first.
     private static final int STRIDE = 53;
 
     public static Identity parse(String text) {
@@ -28,12 +26,12 @@ public record Identity(long givenDays, long suId) {
         return new Identity(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)));
     }
 
-    /** The days that count, 1 to 365. A GCD does not accept 0, so on a birthday, the next birthday counts. */
+    /// The days that count, 1 to 365. A GCD does not accept 0, so on a birthday, the next birthday counts.
     public long days() {
         return givenDays == 0 ? MOST_DAYS : givenDays;
     }
 
-    /** Tells the student if the days that count are not the given days. */
+    /// Tells the student if the days that count are not the given days.
     public Optional<String> note() {
         return days() == givenDays
                 ? Optional.empty()

@@ -8,11 +8,10 @@ import dsim.algorithms.gcd.protocol.GcdObservation.Finished;
 import dsim.algorithms.gcd.protocol.GcdObservation.GcdRefused;
 import dsim.algorithms.gcd.protocol.GcdObservation.GcdUnreachable;
 import dsim.algorithms.gcd.protocol.GroupMessage;
-import dsim.algorithms.gcd.report.GreetingAnswer;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/** Ends {@code live gcd}, and explains why it got no list. {@link GreetingAnswer} reports the greetings. */
+/// Ends `live gcd`, and explains why it got no list. [dsim.algorithms.gcd.report.GreetingAnswer] reports the greetings.
 public final class LiveClient implements LiveObserver {
 
     public record Options(
@@ -60,9 +59,8 @@ public final class LiveClient implements LiveObserver {
         return "no list from the GCD at " + gcd + " before the time was over";
     }
 
-    /**
-     * An answer in another protocol is not quoted here, because every live command quotes such bytes after its failure.
-     */
+    /// An answer in another protocol is not quoted here, because every live command quotes such bytes after its
+    /// failure.
     static String refusal(Address gcd, GcdRefused refused, boolean isForeign) {
         if (isForeign) {
             return "no list from the GCD at " + gcd;
@@ -70,7 +68,7 @@ public final class LiveClient implements LiveObserver {
         return "the GCD at " + gcd + " answers '" + refused.answer() + "'" + hint(gcd, refused.answer());
     }
 
-    /** Advice for a client that was refused, chosen by the answers that the published daemons give. */
+    /// Advice for a client that was refused, chosen by the answers that the published daemons give.
     private static String hint(Address gcd, String answer) {
         if (answer.equals("Malformed message")) {
             return "; a GCD of lab 2 does so: use 'live bully " + gcd + "'";

@@ -7,7 +7,7 @@ import dsim.algorithms.election.protocol.IdOrder;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Members that {@code serve gcd} runs beside the GCD. */
+/// Members that `serve gcd` runs beside the GCD.
 public record LiveServer(
         @Param(value = "number of members that elect", byDefault = "0", min = "0", max = "200")
         int bots,

@@ -11,10 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The warnings of {@code serve gcd}. They name refused pickles, because most clients take a refusal for the list of
- * members.
- */
+/// The warnings of `serve gcd`. They name refused pickles, because most clients take a refusal for the list of members.
 public final class ServerWarnings implements AdvisingObserver {
 
     private static final int REFUSALS_MAX = 3;
@@ -24,7 +21,7 @@ public final class ServerWarnings implements AdvisingObserver {
     private final Set<String> refusals = new LinkedHashSet<>();
     private final String daemon;
 
-    /** Follows the refusals of one node. A member that only greets refuses every ELECTION, also in a healthy group. */
+    /// Follows the refusals of one node. A member that only greets refuses every ELECTION, also in a healthy group.
     public ServerWarnings(String daemon) {
         this.daemon = daemon;
     }

@@ -11,10 +11,8 @@ import dsim.trace.TraceEvent;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/**
- * Warns if a member has won because the others have ignored its ELECTION. In some dialects, an answer comes on a new
- * connection and names no sender, so any message from a member removes the suspicion.
- */
+/// Warns if a member has won because the others have ignored its ELECTION. In some dialects, an answer comes on a new
+/// connection and names no sender, so any message from a member removes the suspicion.
 final class SilentMembers implements AdvisingObserver {
 
     private final Set<Address> asked = new LinkedHashSet<>();

@@ -14,10 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Warns of members that answer with a pickle which is no OK. The codec accepts such an answer, but the election ignores
- * it. The members of lab 1 get one warning together.
- */
+/// Warns of members that answer with a pickle which is no OK. The codec accepts such an answer, but the election
+/// ignores it. The members of lab 1 get one warning together.
 final class UnknownAnswers implements AdvisingObserver {
 
     private static final int WARNINGS_MAX = 3;
@@ -29,10 +27,8 @@ final class UnknownAnswers implements AdvisingObserver {
     private final Map<Address, String> warnings = new LinkedHashMap<>();
     private boolean hasGreeters;
 
-    /**
-     * Whether dsim's GCD lists members that have never joined. The strongest member asks nobody, so it has no other
-     * sign of greeters.
-     */
+    /// Whether dsim's GCD lists members that have never joined. The strongest member asks nobody, so it has no other
+    /// sign of greeters.
     private boolean hasListedMembers;
 
     @Override

@@ -1,15 +1,15 @@
 package dsim.algorithms.gcd.protocol;
 
-/** The content of an answer to an election. A probe is always answered by the verb alone. */
+/// The content of an answer to an election. A probe is always answered by the verb alone.
 public enum Answering {
-    /** {@code 'OK'}. */
+    /// `'OK'`.
     TEXT,
-    /** {@code ('OK', {id: address, ...})}. */
+    /// `('OK', {id: address, ...})`.
     MEMBERS,
-    /** {@code ('OK', None)}. */
+    /// `('OK', None)`.
     NOTHING,
-    /** {@code ('OK', my id)}. */
+    /// `('OK', my id)`.
     IDENTITY,
-    /** {@code ('OK', (my id, None))}. */
+    /// `('OK', (my id, None))`.
     WRAPPED
 }

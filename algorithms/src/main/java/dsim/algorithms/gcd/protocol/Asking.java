@@ -2,19 +2,19 @@ package dsim.algorithms.gcd.protocol;
 
 import java.util.Optional;
 
-/** The content of an election message. Programs that use one of the unusual shapes expect answers in a similar one. */
+/// The content of an election message. Programs that use one of the unusual shapes expect answers in a similar one.
 public enum Asking {
-    /** {@code ('ELECTION', {id: address, ...})}, as in the handouts. */
+    /// `('ELECTION', {id: address, ...})`, as in the handouts.
     MEMBERS(Optional.empty(), Optional.empty()),
-    /** {@code ('ELECTION', (my id, {id: address, ...}))}. */
+    /// `('ELECTION', (my id, {id: address, ...}))`.
     WRAPPED(Optional.of(Answering.WRAPPED), Optional.of(Announcing.WRAPPED)),
-    /** {@code ('ELECTION', my id, {id: address, ...})}. */
+    /// `('ELECTION', my id, {id: address, ...})`.
     TRIPLE(Optional.of(Answering.NOTHING), Optional.of(Announcing.TRIPLE)),
-    /** {@code ('ELECTION', my id)}. */
+    /// `('ELECTION', my id)`.
     IDENTITY(Optional.of(Answering.IDENTITY), Optional.of(Announcing.IDENTITY)),
-    /** {@code (('ELECT', {id: address, ...}), (my id, your id))}. */
+    /// `(('ELECT', {id: address, ...}), (my id, your id))`.
     ADDRESSED(Optional.of(Answering.TEXT), Optional.of(Announcing.ADDRESSED)),
-    /** {@code 'ELECTION'}. */
+    /// `'ELECTION'`.
     BARE(Optional.of(Answering.TEXT), Optional.of(Announcing.BARE));
 
     public final Optional<Answering> answering;

@@ -3,7 +3,7 @@ package dsim.algorithms.gcd.protocol;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The wording of a term, as its handout and published programs have it: the defaults of a {@link MessageFormat}. */
+/// The wording of a term, as its handout and published programs have it: the defaults of a [MessageFormat].
 public enum Dialect {
     F19("JOIN", Answering.MEMBERS, Announcing.MEMBERS),
     F20("JOIN", Answering.MEMBERS, Announcing.MEMBERS),
@@ -11,7 +11,7 @@ public enum Dialect {
     F23("JOIN", Answering.TEXT, Announcing.LEADER),
     F24("BEGIN", Answering.TEXT, Announcing.IDENTITY, Asking.TRIPLE, Asking.IDENTITY),
     F25("HOWDY", "BEGIN", "ELECT", "GOT_IT", "I_AM_LEADER", Answering.TEXT, Announcing.IDENTITY),
-    /** Requests and greetings have the verbs of any term, and members imitate the programs that they hear. */
+    /// Requests and greetings have the verbs of any term, and members imitate the programs that they hear.
     ANY("JOIN", Answering.MEMBERS, Announcing.MEMBERS);
 
     final String join;
@@ -22,10 +22,10 @@ public enum Dialect {
     final Answering answering;
     final Announcing announcing;
 
-    /** The shape of elections. */
+    /// The shape of elections.
     final Asking asking;
 
-    /** Another shape of elections that published programs of the term use. */
+    /// Another shape of elections that published programs of the term use.
     final Optional<Asking> otherAsking;
 
     Dialect(String join, Answering answering, Announcing announcing, Asking... asking) {

@@ -3,9 +3,7 @@ package dsim.algorithms.gcd.protocol;
 import dsim.algorithm.Param;
 import java.util.Optional;
 
-/**
- * Single verbs and shapes that replace the defaults of a {@link Dialect}. A shape given here is used with every peer.
- */
+/// Single verbs and shapes that replace the defaults of a [Dialect]. A shape given here is used with every peer.
 public record DialectOverrides(
         @Param("verb of a request to the GCD") Optional<Verb> joinVerb,
 
@@ -23,7 +21,7 @@ public record DialectOverrides(
 
         @Param("format of a leader's announcement") Optional<Announcing> announcing) {
 
-    /** The first word of a message. */
+    /// The first word of a message.
     public record Verb(String text) {
 
         private static final int LENGTH_MAX = 40;

@@ -26,35 +26,31 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Leader election by the Bully algorithm among the members of a GCD's group: the highest live member leads.
- *
- * <p>Source: the handouts of lab 2 of CPSC 5520, fall 2019 to fall 2025, after H. Garcia-Molina, <i>Elections in a
- * Distributed Computing System</i>, IEEE Trans. Computers C-31(1), 1982. A member joins and holds an election: it sends
- * ELECTION to all higher members and leads if none of them answers in time. It answers an ELECTION and holds its own
- * election. It probes its leader; when that fails, it joins again and holds an election. Each request uses a connection
- * of its own.
- *
- * <p>Connections fail, and the programs of the course differ. The allowances for that are in {@link LeaderWatch},
- * {@link GracePeriod}, {@link SignsOfLife}, {@link EndedMembers} and {@link PeerConnections}. In addition, an
- * announcement from a lower member triggers an election, only a leader answers probes, and the GCD is asked again for
- * the address of a member that is known by its identity only.
- *
- * <p>Known limits: two members may lead while messages take longer than {@code answerWithin}, or while members have
- * different orders; at most {@value KnownMembers#MAX_MEMBERS} members are known.
- */
+/// Leader election by the Bully algorithm among the members of a GCD's group: the highest live member leads.
+///
+/// Source: the handouts of lab 2 of CPSC 5520, fall 2019 to fall 2025, after H. Garcia-Molina, _Elections in a
+/// Distributed Computing System_, IEEE Trans. Computers C-31(1), 1982. A member joins and holds an election: it sends
+/// ELECTION to all higher members and leads if none of them answers in time. It answers an ELECTION and holds its own
+/// election. It probes its leader; when that fails, it joins again and holds an election. Each request uses a
+/// connection of its own.
+///
+/// Connections fail, and the programs of the course differ. The allowances for that are in [LeaderWatch],
+/// [GracePeriod], [SignsOfLife], [EndedMembers] and [PeerConnections]. In addition, an announcement from a lower member
+/// triggers an election, only a leader answers probes, and the GCD is asked again for the address of a member that is
+/// known by its identity only.
+///
+/// Known limits: two members may lead while messages take longer than `answerWithin`, or while members have different
+/// orders; at most {@value KnownMembers#MAX_MEMBERS} members are known.
 public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
-    /**
-     * The timers of a member. At most one of them is set at a time, apart from {@link #FAILURE} and {@link #RECOVERY}.
-     */
+    /// The timers of a member. At most one of them is set at a time, apart from [#FAILURE] and [#RECOVERY].
     public enum Timer {
         NEXT_JOIN,
         GCD_TIMEOUT,
         ANSWER_TIMEOUT,
-        /** A higher member has answered, but no COORDINATOR has arrived. */
+        /// A higher member has answered, but no COORDINATOR has arrived.
         COORDINATOR_TIMEOUT,
-        /** The election is over, and its late messages have arrived. */
+        /// The election is over, and its late messages have arrived.
         GRACE_PERIOD,
         NEXT_PROBE,
         PROBE_TIMEOUT,
@@ -115,13 +111,13 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     // ---- the lab's rules
 
-    /** Starts an election. A member also does this as soon as it has joined. */
+    /// Starts an election. A member also does this as soon as it has joined.
     private void elect() {
         leader.startElection();
         askHigherMembers();
     }
 
-    /** Sends ELECTION to all higher members. If none of them answers in time, this member leads. */
+    /// Sends ELECTION to all higher members. If none of them answers in time, this member leads.
     private void askHigherMembers() {
         watch.stopAsking();
         grace.onElectionStarted();
@@ -135,7 +131,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         timer.set(Timer.ANSWER_TIMEOUT, config.answerWithin());
     }
 
-    /** Sends COORDINATOR to all members. */
+    /// Sends COORDINATOR to all members.
     private void lead() {
         watch.stopAsking();
         leader.accept(self);
@@ -143,7 +139,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         grace.begin();
     }
 
-    /** Answers OK, and holds an election unless one is under way. */
+    /// Answers OK, and holds an election unless one is under way.
     private void onElection(Address from, Election election) {
         peers.sendOk(from, election);
         if (!needsOwnElection(election)) {
@@ -156,7 +152,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         }
     }
 
-    /** A higher member has taken over, so this member waits for COORDINATOR. */
+    /// A higher member has taken over, so this member waits for COORDINATOR.
     private void onOk() {
         if (timer.isFor(Timer.ANSWER_TIMEOUT)) {
             timer.set(Timer.COORDINATOR_TIMEOUT, config.coordinatorWithin());
@@ -165,13 +161,13 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         }
     }
 
-    /** Asks the higher members again, because no COORDINATOR has followed the OK. */
+    /// Asks the higher members again, because no COORDINATOR has followed the OK.
     private void repeatElection() {
         context.emit(new ElectionRestarted());
         askHigherMembers();
     }
 
-    /** Follows a higher member, and challenges a lower or unknown member. */
+    /// Follows a higher member, and challenges a lower or unknown member.
     private void onCoordinator(Coordinator coordinator) {
         Optional<ProcessId> announced = coordinator.leader().or(() -> guessUnnamedLeader(coordinator));
         if (!gcd.hasJoined()) {
@@ -185,7 +181,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         }
     }
 
-    /** Holds an election. If an election has just ended, or the leader is being asked, the new election waits. */
+    /// Holds an election. If an election has just ended, or the leader is being asked, the new election waits.
     private void challengeLowerLeader() {
         if (grace.isRunning() || watch.isChallenged()) {
             grace.contest();
@@ -202,7 +198,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         callPossibleWinners();
     }
 
-    /** Joins again after the leader has missed a probe. That updates the members, and starts an election. */
+    /// Joins again after the leader has missed a probe. That updates the members, and starts an election.
     private void onLeaderFailure() {
         leader.lose();
         gcd.join();
@@ -210,10 +206,8 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     // ---- allowances for lost messages, and for other programs
 
-    /**
-     * Whether an ELECTION starts an election. It does not while this member joins, elects or asks its leader, or if the
-     * message is late.
-     */
+    /// Whether an ELECTION starts an election. It does not while this member joins, elects or asks its leader, or if
+    /// the message is late.
     private boolean needsOwnElection(Election election) {
         return gcd.hasJoined() && !isElectionUnderWay() && !watch.isChallenged() && !grace.covers(election);
     }
@@ -222,10 +216,8 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         return isElecting() || gcd.isAboutToElect();
     }
 
-    /**
-     * In some dialects, COORDINATOR does not name its sender. Members that seemed to have ended are then noted as
-     * possible winners.
-     */
+    /// In some dialects, COORDINATOR does not name its sender. Members that seemed to have ended are then noted as
+    /// possible winners.
     private Optional<ProcessId> guessUnnamedLeader(Coordinator coordinator) {
         if (gcd.hasJoined() && !gcd.isJoining()) {
             ended.onUnnamedAnnouncement(id ->
@@ -234,10 +226,8 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         return signs.likelyLeader(coordinator.members(), isElecting(), ended);
     }
 
-    /**
-     * Starts an election, but first joins again if the address of the leader is unknown. Otherwise, this member could
-     * not ask the leader, and might win in its place.
-     */
+    /// Starts an election, but first joins again if the address of the leader is unknown. Otherwise, this member could
+    /// not ask the leader, and might win in its place.
     private void electWithLeader() {
         if (config.lookUpLeader() && members.isUnknown(leader.id())) {
             gcd.join();
@@ -320,10 +310,8 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         });
     }
 
-    /**
-     * Handles a member that has refused a connection. Outside an election, a refusal by a {@linkplain EndedMembers
-     * possible winner} is expected, and does not count as a failure.
-     */
+    /// Handles a member that has refused a connection. Outside an election, a refusal by a
+    /// [possible winner][EndedMembers] is expected, and does not count as a failure.
     private void onUnreachable(ProcessId member) {
         boolean wasPossibleWinner = config.rememberRefusals() && ended.markEnded(member);
         if (!wasPossibleWinner || isElecting()) {
@@ -339,11 +327,9 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         }
     }
 
-    /**
-     * A request has ended without an answer.
-     *
-     * @param isClosed whether the peer closed the connection in good order: then it may still answer on another one
-     */
+    /// A request has ended without an answer.
+    ///
+    /// @param isClosed whether the peer closed the connection in good order: then it may still answer on another one
     private void onNoAnswer(ProcessId peer, boolean isClosed) {
         if (timer.isFor(Timer.PROBE_TIMEOUT)) {
             watch.onNoAnswer(peer, isClosed);
@@ -388,18 +374,14 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     // ---- probes
 
-    /**
-     * The highest possible winner whose probe is still open. Its connection has not failed so far, so it is assumed to
-     * run.
-     */
+    /// The highest possible winner whose probe is still open. Its connection has not failed so far, so it is assumed to
+    /// run.
     private Optional<ProcessId> silentWinner() {
         return ended.possibleWinners().stream().filter(peers::isAsking).max(config.order());
     }
 
-    /**
-     * Probes the leader. If the leader was announced by its identity alone, this member first asks the GCD for its
-     * address.
-     */
+    /// Probes the leader. If the leader was announced by its identity alone, this member first asks the GCD for its
+    /// address.
     private void probe() {
         if (!members.isUnknown(leader.id())) {
             watch.probe();

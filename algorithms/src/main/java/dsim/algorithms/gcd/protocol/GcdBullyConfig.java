@@ -12,7 +12,7 @@ import dsim.document.Numbers;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Parameters of members that elect (lab 2). */
+/// Parameters of members that elect (lab 2).
 public record GcdBullyConfig(
         @Param(value = "GCD where the group meets", byDefault = "gcd")
         Address gcd,
@@ -71,10 +71,8 @@ public record GcdBullyConfig(
         ElectionOptions.checkWaits(answerWithin, coordinatorWithin);
     }
 
-    /**
-     * How long two nodes may lead at once during a handover. If the announcement to the old leader is lost, its next
-     * probe finds the new one.
-     */
+    /// How long two nodes may lead at once during a handover. If the announcement to the old leader is lost, its next
+    /// probe finds the new one.
     public Duration handoverWithin() {
         return probeAfter
                 .map(pause -> answerWithin.plus(pause.high()).plus(answerWithin))

@@ -22,19 +22,17 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/**
- * The client of lab 1: asks a GCD for the members and greets all of them at once, so that a dead one delays no other.
- */
+/// The client of lab 1: asks a GCD for the members and greets all of them at once, so that a dead one delays no other.
 public final class GcdClient implements Actor<GroupMessage, GcdClient.Timer> {
 
-    /** The timers of the client: one for the GCD, and one for each member. */
+    /// The timers of the client: one for the GCD, and one for each member.
     public sealed interface Timer {
 
         record GcdTimeout() implements Timer {}
 
         record AnswerTimeout(Address member) implements Timer {}
 
-        /** Time to call the GCD again. It runs in another process, which may have been started meanwhile. */
+        /// Time to call the GCD again. It runs in another process, which may have been started meanwhile.
         record NextCall() implements Timer {}
     }
 

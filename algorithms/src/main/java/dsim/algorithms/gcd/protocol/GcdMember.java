@@ -17,12 +17,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A member of lab 1: answers greetings at once, late or never.
- *
- * <p>Source: the published member of CPSC 5520, fall 2019. Departures: many connections at once, and a request may come
- * in pieces.
- */
+/// A member of lab 1: answers greetings at once, late or never.
+///
+/// Source: the published member of CPSC 5520, fall 2019. Departures: many connections at once, and a request may come
+/// in pieces.
 public final class GcdMember implements Actor<GroupMessage, GcdMember.AnswerDue> {
 
     public record AnswerDue(Address client) {}
@@ -33,7 +31,7 @@ public final class GcdMember implements Actor<GroupMessage, GcdMember.AnswerDue>
 
             MessageFormat format) {
 
-        /** Connections stay open until the answer is due. */
+        /// Connections stay open until the answer is due.
         public Deadlines deadlines() {
             Duration delay = answersAfter.orElse(Duration.ZERO);
             return Deadlines.DEFAULT
@@ -84,7 +82,7 @@ public final class GcdMember implements Actor<GroupMessage, GcdMember.AnswerDue>
         }
     }
 
-    /** A client that has closed its side still gets its answer. */
+    /// A client that has closed its side still gets its answer.
     @Override
     public void onDisconnect(Address peer, DisconnectReason why) {
         if (why != DisconnectReason.CLOSED) {

@@ -14,10 +14,8 @@ import dsim.algorithms.gcd.protocol.GroupMessage.Reply;
 import dsim.algorithms.pickle.PythonText;
 import java.util.Optional;
 
-/**
- * Joins the group at its GCD, and does so again for a current list of members. A join ends in an election, unless it is
- * only a lookup.
- */
+/// Joins the group at its GCD, and does so again for a current list of members. A join ends in an election, unless it
+/// is only a lookup.
 final class GcdRegistration {
 
     private final ProcessId self;
@@ -27,10 +25,10 @@ final class GcdRegistration {
     private final PendingTimer<Timer> timer;
     private final Runnable elect;
 
-    /** The leader that was announced before this member had joined. */
+    /// The leader that was announced before this member had joined.
     private Optional<ProcessId> announcedBefore = Optional.empty();
 
-    /** The step that follows the latest request in place of an election. */
+    /// The step that follows the latest request in place of an election.
     private Optional<Runnable> afterLookup = Optional.empty();
 
     private boolean hasMembers;
@@ -51,7 +49,7 @@ final class GcdRegistration {
         this.elect = elect;
     }
 
-    /** Asks for the current list, and then takes the next step, even if the GCD has not answered. */
+    /// Asks for the current list, and then takes the next step, even if the GCD has not answered.
     void lookUp(Runnable next) {
         join();
         afterLookup = Optional.of(next);
@@ -98,7 +96,7 @@ final class GcdRegistration {
         afterLookup.orElse(elect).run();
     }
 
-    /** A member that has received the list once can continue without the GCD. */
+    /// A member that has received the list once can continue without the GCD.
     private void notJoined() {
         if (hasMembers) {
             joined();
@@ -107,7 +105,7 @@ final class GcdRegistration {
         }
     }
 
-    /** If the GCD's list lacks a leader that is announced meanwhile, the GCD is asked again. */
+    /// If the GCD's list lacks a leader that is announced meanwhile, the GCD is asked again.
     void onEarlyAnnouncement(Optional<ProcessId> leader) {
         announcedBefore = leader;
     }
@@ -121,7 +119,7 @@ final class GcdRegistration {
         return hasJoined;
     }
 
-    /** Whether an election begins as soon as the GCD has answered. */
+    /// Whether an election begins as soon as the GCD has answered.
     boolean isAboutToElect() {
         return isJoining() && afterLookup.isEmpty();
     }

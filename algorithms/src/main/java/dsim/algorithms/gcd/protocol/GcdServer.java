@@ -22,22 +22,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A Group Coordinator Daemon: registers members and answers with the list of all members, live or dead. A student is a
- * member once, and so is a listener address: a new registration replaces the former one. Members never leave.
- *
- * <p>Source: the published daemons of CPSC 5520, fall 2019 to fall 2025. Their texts, the order of their checks and
- * their limits are kept. Departures: many connections at once; a request may come in pieces; an identity may be a list;
- * a student who moves to another address no longer owns the former one; at most {@value #ROOM} members.
- */
+/// A Group Coordinator Daemon: registers members and answers with the list of all members, live or dead. A student is a
+/// member once, and so is a listener address: a new registration replaces the former one. Members never leave.
+///
+/// Source: the published daemons of CPSC 5520, fall 2019 to fall 2025. Their texts, the order of their checks and their
+/// limits are kept. Departures: many connections at once; a request may come in pieces; an identity may be a list; a
+/// student who moves to another address no longer owns the former one; at most {@value #ROOM} members.
 public final class GcdServer implements Actor<GroupMessage, Void> {
 
     static final int ROOM = 1000;
 
-    /** Listed members get identities from here on, which win against most others. */
+    /// Listed members get identities from here on, which win against most others.
     public static final ProcessId FIRST_LISTED = new ProcessId(365, 9_000_001);
 
-    /** The lowest student number that a GCD accepts. */
+    /// The lowest student number that a GCD accepts.
     public static final long FIRST_SU_ID = 1_000_000;
 
     public record Config(
@@ -53,11 +51,11 @@ public final class GcdServer implements Actor<GroupMessage, Void> {
             MessageFormat format) {
 
         public enum Lab {
-            /** A bare verb, answered by a list of addresses. */
+            /// A bare verb, answered by a list of addresses.
             ONE("1"),
-            /** A verb with an identity and an address, answered by a dict of members. */
+            /// A verb with an identity and an address, answered by a dict of members.
             TWO("2"),
-            /** A text as in lab 1, everything else as in lab 2. */
+            /// A text as in lab 1, everything else as in lab 2.
             BOTH("both");
 
             private final String word;
@@ -73,7 +71,7 @@ public final class GcdServer implements Actor<GroupMessage, Void> {
         }
 
         public enum Hosts {
-            /** Only the daemon's own host, as in the published daemons. */
+            /// Only the daemon's own host, as in the published daemons.
             LOCAL,
             ANY
         }

@@ -7,17 +7,15 @@ import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GcdBully.Timer;
 import dsim.algorithms.gcd.protocol.GroupMessage.Election;
 
-/**
- * The time after an election in which late messages still belong to that election. It limits the pace at which programs
- * that disagree about the order of the members contend.
- */
+/// The time after an election in which late messages still belong to that election. It limits the pace at which
+/// programs that disagree about the order of the members contend.
 final class GracePeriod {
     private final GcdBullyConfig config;
     private final PendingTimer<Timer> timer;
     private final KnownMembers members;
     private final KnownLeader leader;
 
-    /** The members that were known when this member last announced itself. */
+    /// The members that were known when this member last announced itself.
     private ImmutableSet<ProcessId> informed = ImmutableSet.of();
 
     private boolean isContested;
@@ -40,12 +38,12 @@ final class GracePeriod {
         return timer.isFor(Timer.GRACE_PERIOD);
     }
 
-    /** Whether an ELECTION belongs to the election that has just ended, so that it needs no new election. */
+    /// Whether an ELECTION belongs to the election that has just ended, so that it needs no new election.
     boolean covers(Election election) {
         return isRunning() && !hasLatecomer(election);
     }
 
-    /** A member that has joined since this one announced itself would never get the announcement. */
+    /// A member that has joined since this one announced itself would never get the announcement.
     private boolean hasLatecomer(Election election) {
         return config.informLatecomers()
                 && leader.isSelf()
@@ -53,7 +51,7 @@ final class GracePeriod {
                         || !informed.containsAll(members.others().keySet()));
     }
 
-    /** Notes that a lower member has announced itself. The election that answers it waits until the period ends. */
+    /// Notes that a lower member has announced itself. The election that answers it waits until the period ends.
     void contest() {
         isContested = true;
     }

@@ -19,23 +19,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The messages of a group with a GCD, independent of their dialect. */
+/// The messages of a group with a GCD, independent of their dialect.
 public sealed interface GroupMessage {
 
-    /** The messages that an election costs, in the words of the textbooks. */
+    /// The messages that an election costs, in the words of the textbooks.
     ImmutableMap<Class<?>, String> COUNTED = ImmutableMap.of(
             Election.class, ElectionCost.ELECTION,
             Ok.class, ElectionCost.OK,
             Coordinator.class, ElectionCost.COORDINATOR);
 
-    /** Messages to and from the GCD, and those between elections. */
+    /// Messages to and from the GCD, and those between elections.
     ImmutableMap<Class<?>, String> OTHERS = ImmutableMap.of(
             Join.class, "JOIN", Members.class, "MEMBERS", Probe.class, "PROBE", ProbeAnswer.class, "PROBE-ANSWER");
 
-    /** Asks a GCD for the addresses of all members (lab 1). */
+    /// Asks a GCD for the addresses of all members (lab 1).
     record ListRequest() implements GroupMessage {}
 
-    /** Registers a member at a GCD (lab 2). */
+    /// Registers a member at a GCD (lab 2).
     record Join(ProcessId id, Address listener) implements GroupMessage, Addressed<GroupMessage> {
         @Override
         public GroupMessage withAddresses(UnaryOperator<Address> replacement) {
@@ -43,9 +43,9 @@ public sealed interface GroupMessage {
         }
     }
 
-    /** A request that a GCD or a member refuses; the codec has determined the answer. */
+    /// A request that a GCD or a member refuses; the codec has determined the answer.
     record InvalidRequest(Reply answer) implements GroupMessage, MaybeForeign {
-        /** Only a request that is no pickle gets a bare text as its answer. */
+        /// Only a request that is no pickle gets a bare text as its answer.
         @Override
         public Optional<ByteString> foreignBytes() {
             return answer.isPickled() ? Optional.empty() : Optional.of(ByteString.empty());
@@ -66,11 +66,9 @@ public sealed interface GroupMessage {
         }
     }
 
-    /**
-     * Any other answer, as Python prints it.
-     *
-     * @param isPickled false: a bare text
-     */
+    /// Any other answer, as Python prints it.
+    ///
+    /// @param isPickled false: a bare text
     record Reply(String text, boolean isPickled) implements GroupMessage, MaybeForeign, Bookkeeping {
         @Override
         public List<String> bookkeepingFields() {
@@ -85,24 +83,22 @@ public sealed interface GroupMessage {
 
     record Hello() implements GroupMessage {}
 
-    /** Answers a {@link Hello} by {@code ('OK', text)}. */
+    /// Answers a [Hello] by `('OK', text)`.
     record Greeting(String text) implements GroupMessage {
 
-        /** The greeting of the published member. */
+        /// The greeting of the published member.
         public static Greeting to(Address client) {
             Pickled address = Pickled.tuple(Pickled.of(client.host()), Pickled.of(client.port()));
             return new Greeting("Happy to meet you, " + PythonText.repr(address));
         }
     }
 
-    /**
-     * Asks a higher member whether it is alive.
-     *
-     * @param from the sender, if the message names it
-     * @param to the receiver, if the message names it
-     * @param members known to the sender, live or dead
-     * @param shape the shape of the message; if empty, the sender's format decides
-     */
+    /// Asks a higher member whether it is alive.
+    ///
+    /// @param from the sender, if the message names it
+    /// @param to the receiver, if the message names it
+    /// @param members known to the sender, live or dead
+    /// @param shape the shape of the message; if empty, the sender's format decides
     record Election(
             Optional<ProcessId> from,
             Optional<ProcessId> to,
@@ -114,18 +110,16 @@ public sealed interface GroupMessage {
             return new Election(from, to, replaced(members, replacement), shape);
         }
 
-        /** Whether the sender expects the answer on a new connection to its listener. */
+        /// Whether the sender expects the answer on a new connection to its listener.
         boolean callsBack() {
             return shape.filter(used -> used == Asking.TRIPLE || used == Asking.IDENTITY)
                     .isPresent();
         }
     }
 
-    /**
-     * Answers an election from below: the sender takes over.
-     *
-     * @param shape the shape of the message; if empty, the sender's format decides
-     */
+    /// Answers an election from below: the sender takes over.
+    ///
+    /// @param shape the shape of the message; if empty, the sender's format decides
     record Ok(Optional<ProcessId> from, ImmutableMap<ProcessId, Address> members, Optional<Answering> shape)
             implements GroupMessage, Addressed<GroupMessage> {
         @Override
@@ -134,14 +128,12 @@ public sealed interface GroupMessage {
         }
     }
 
-    /**
-     * Announces the new leader to all others.
-     *
-     * @param leader the sender, if the message names it
-     * @param to the receiver, if the message names it
-     * @param members known to the sender
-     * @param shape the shape of the message; if empty, the sender's format decides
-     */
+    /// Announces the new leader to all others.
+    ///
+    /// @param leader the sender, if the message names it
+    /// @param to the receiver, if the message names it
+    /// @param members known to the sender
+    /// @param shape the shape of the message; if empty, the sender's format decides
     record Coordinator(
             Optional<ProcessId> leader,
             Optional<ProcessId> to,
@@ -154,10 +146,10 @@ public sealed interface GroupMessage {
         }
     }
 
-    /** Asks the leader, or a member above a leader, whether it leads. */
+    /// Asks the leader, or a member above a leader, whether it leads.
     record Probe() implements GroupMessage, Routine {}
 
-    /** Answers a probe. Only a leader sends it. */
+    /// Answers a probe. Only a leader sends it.
     record ProbeAnswer() implements GroupMessage, Routine {}
 
     private static ImmutableMap<ProcessId, Address> replaced(

@@ -9,24 +9,19 @@ import dsim.algorithms.gcd.protocol.GcdBully.Timer;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Finds out whether the leader of a {@link GcdBully} is alive. In the handout, one unanswered PROBE decides that. Other
- * people's programs need three allowances:
- *
- * <ul>
- *   <li>A leader that is announced again though it does not answer probes is taken for a program without them. It is
- *       checked by an ELECTION after {@value #MAX_UNANSWERED_PROBES} probes.
- *   <li>If a member below the leader announces itself, the leader is asked first, by an ELECTION, so that it announces
- *       itself again.
- *   <li>A leader probes the higher members, because they may return without an announcement.
- * </ul>
- */
+/// Finds out whether the leader of a [GcdBully] is alive. In the handout, one unanswered PROBE decides that. Other
+/// people's programs need three allowances:
+///
+/// - A leader that is announced again though it does not answer probes is taken for a program without them. It is
+///   checked by an ELECTION after {@value #MAX_UNANSWERED_PROBES} probes.
+/// - If a member below the leader announces itself, the leader is asked first, by an ELECTION, so that it announces
+///   itself again.
+/// - A leader probes the higher members, because they may return without an announcement.
 final class LeaderWatch {
     private static final int MAX_UNANSWERED_PROBES = 10;
 
-    /**
-     * The steps of the member if it finds another leader, if a higher member has returned, or if its leader has failed.
-     */
+    /// The steps of the member if it finds another leader, if a higher member has returned, or if its leader has
+    /// failed.
     record Reactions(Consumer<ProcessId> follow, Runnable elect, Runnable rejoin) {}
 
     private final GcdBullyConfig config;
@@ -38,10 +33,10 @@ final class LeaderWatch {
     private final SignsOfLife signs;
     private final Reactions member;
 
-    /** Probes that the leader has not answered since it was last known to be alive. */
+    /// Probes that the leader has not answered since it was last known to be alive.
     private int unansweredProbes;
 
-    /** The lower member that has announced itself while the leader is checked. That ends in following one of them. */
+    /// The lower member that has announced itself while the leader is checked. That ends in following one of them.
     private Optional<ProcessId> challenger = Optional.empty();
 
     LeaderWatch(
@@ -63,7 +58,7 @@ final class LeaderWatch {
         this.member = member;
     }
 
-    /** Waits for the next probe, if there is a member to probe. */
+    /// Waits for the next probe, if there is a member to probe.
     void rest() {
         timer.cancel();
         if (!probed().isEmpty()) {
@@ -73,7 +68,7 @@ final class LeaderWatch {
         }
     }
 
-    /** A follower probes its leader. A leader probes the higher members, which were dead when it began to lead. */
+    /// A follower probes its leader. A leader probes the higher members, which were dead when it began to lead.
     void probe() {
         if (unansweredProbes > 0) {
             stopAsking();
@@ -92,14 +87,12 @@ final class LeaderWatch {
         return challenger.isPresent() || unansweredProbes >= MAX_UNANSWERED_PROBES;
     }
 
-    /** Whether the leader is being asked because a member below it has announced itself. */
+    /// Whether the leader is being asked because a member below it has announced itself.
     boolean isChallenged() {
         return challenger.isPresent();
     }
 
-    /**
-     * A member below the leader may announce itself because it could not reach the leader, or because that has failed.
-     */
+    /// A member below the leader may announce itself because it could not reach the leader, or because that has failed.
     void onHigherLeader(ProcessId announced) {
         Optional<ProcessId> current =
                 leader.id().filter(id -> config.order().isAbove(id, announced) && members.contains(id));
@@ -113,13 +106,13 @@ final class LeaderWatch {
         }
     }
 
-    /** Begins afresh with a leader that is known to be alive. */
+    /// Begins afresh with a leader that is known to be alive.
     void onLeaderAlive() {
         stopAsking();
         unansweredProbes = 0;
     }
 
-    /** Answers to earlier requests do not matter any more. */
+    /// Answers to earlier requests do not matter any more.
     void stopAsking() {
         peers.cancelRequests();
         challenger = Optional.empty();
@@ -146,10 +139,8 @@ final class LeaderWatch {
         }
     }
 
-    /**
-     * Handles a connection that has ended without an answer. A peer that closed it in good order may still answer on
-     * another connection.
-     */
+    /// Handles a connection that has ended without an answer. A peer that closed it in good order may still answer on
+    /// another connection.
     void onNoAnswer(ProcessId peer, boolean isClosed) {
         if (leader.isSelf()) {
             if (!peers.hasRequests()) {
@@ -164,7 +155,7 @@ final class LeaderWatch {
         }
     }
 
-    /** The first silence of a leader counts as its failure. If it is announced again, it has no probes. */
+    /// The first silence of a leader counts as its failure. If it is announced again, it has no probes.
     void onNoProbeAnswer() {
         if (leader.isSelf()) {
             stopAsking();

@@ -14,11 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Carries the messages of {@link GcdBully} to other members, whatever their dialect. Each request has a connection of
- * its own, and each peer gets the shapes that it uses itself. This is not a codec's job, since it spans connections and
- * opens new ones.
- */
+/// Carries the messages of [GcdBully] to other members, whatever their dialect. Each request has a connection of its
+/// own, and each peer gets the shapes that it uses itself. This is not a codec's job, since it spans connections and
+/// opens new ones.
 final class PeerConnections {
 
     private final ProcessId self;
@@ -26,7 +24,7 @@ final class PeerConnections {
     private final Context<GroupMessage, ?> context;
     private final PeerShapes shapes;
 
-    /** Members with an open request, by address. */
+    /// Members with an open request, by address.
     private final Map<Address, ProcessId> asked = new LinkedHashMap<>();
 
     PeerConnections(ProcessId self, KnownMembers members, MessageFormat format, Context<GroupMessage, ?> context) {
@@ -36,7 +34,7 @@ final class PeerConnections {
         this.shapes = new PeerShapes(format);
     }
 
-    /** Learns members and shapes from a message on a connection that a peer has opened. */
+    /// Learns members and shapes from a message on a connection that a peer has opened.
     void onRequest(GroupMessage message) {
         if (message instanceof Election election) {
             members.merge(election.members());
@@ -49,7 +47,7 @@ final class PeerConnections {
         }
     }
 
-    /** Ends the open request to an address, and returns the member that has answered. */
+    /// Ends the open request to an address, and returns the member that has answered.
     ProcessId onAnswer(Address from, GroupMessage message) {
         ProcessId peer = Objects.requireNonNull(asked.remove(from));
         context.close(from);
@@ -60,7 +58,7 @@ final class PeerConnections {
         return peer;
     }
 
-    /** Returns the member that leaves a request unanswered, if any. */
+    /// Returns the member that leaves a request unanswered, if any.
     Optional<ProcessId> onDisconnect(Address peer, DisconnectReason why) {
         ProcessId unanswered = asked.remove(peer);
         if (unanswered == null && why == DisconnectReason.CLOSED) {
@@ -77,12 +75,12 @@ final class PeerConnections {
         ask(to, new Election(Optional.of(self), Optional.of(to), members.all(), shape));
     }
 
-    /** Tries the other shape of the dialect, once, if there is one. */
+    /// Tries the other shape of the dialect, once, if there is one.
     void retryElection(ProcessId to) {
         shapes.otherAsking(to).ifPresent(shape -> sendElection(to, Optional.of(shape)));
     }
 
-    /** Answers on the same connection, and also at the sender's listener if its dialect expects that. */
+    /// Answers on the same connection, and also at the sender's listener if its dialect expects that.
     void sendOk(Address to, Election election) {
         Ok ok = new Ok(Optional.of(self), members.all(), election.shape().flatMap(asking -> asking.answering));
         context.send(to, ok);
@@ -94,7 +92,7 @@ final class PeerConnections {
         });
     }
 
-    /** Announces this member as the leader to all others. */
+    /// Announces this member as the leader to all others.
     void sendCoordinator() {
         ImmutableMap<ProcessId, Address> upToSelf = members.upToSelf();
         members.others().forEach((id, address) -> {

@@ -11,22 +11,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Remembers how the higher members have reacted to a {@link GcdBully}. Some programs announce a leader without naming
- * it, and these reactions show whom they mean.
- */
+/// Remembers how the higher members have reacted to a [GcdBully]. Some programs announce a leader without naming it,
+/// and these reactions show whom they mean.
 final class SignsOfLife {
     private final ProcessId self;
     private final GcdBullyConfig config;
     private final KnownMembers members;
 
-    /** Higher members that refused the connection in this election. */
+    /// Higher members that refused the connection in this election.
     private final Set<ProcessId> disconnected = new LinkedHashSet<>();
 
-    /** Higher members that have answered in this election. */
+    /// Higher members that have answered in this election.
     private final Set<ProcessId> answered = new LinkedHashSet<>();
 
-    /** Leaders that have not answered their last probe. */
+    /// Leaders that have not answered their last probe.
     private final Set<ProcessId> silent = new LinkedHashSet<>();
 
     SignsOfLife(ProcessId self, GcdBullyConfig config, KnownMembers members) {
@@ -56,7 +54,7 @@ final class SignsOfLife {
         silent.remove(member);
     }
 
-    /** Notes an unanswered probe, and returns whether the leader was not known to be silent before. */
+    /// Notes an unanswered probe, and returns whether the leader was not known to be silent before.
     boolean markSilent(ProcessId leader) {
         return silent.add(leader);
     }
@@ -65,15 +63,13 @@ final class SignsOfLife {
         return disconnected.containsAll(members.above());
     }
 
-    /** The members that have not reacted, and may have returned since. */
+    /// The members that have not reacted, and may have returned since.
     Stream<ProcessId> missing() {
         return Sets.union(silent, disconnected).stream().filter(members::contains);
     }
 
-    /**
-     * The leader of an announcement without a name: the highest listed member that answers probes, or has answered the
-     * election.
-     */
+    /// The leader of an announcement without a name: the highest listed member that answers probes, or has answered the
+    /// election.
     Optional<ProcessId> likelyLeader(ImmutableMap<ProcessId, Address> listed, boolean isElecting, EndedMembers ended) {
         ImmutableList<ProcessId> candidates = (listed.isEmpty() ? members.others() : listed)
                 .keySet().stream()

@@ -17,17 +17,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Shows an election in the group of a GCD. Members in other programs are named by their identities. */
+/// Shows an election in the group of a GCD. Members in other programs are named by their identities.
 public final class GcdAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private final ElectionAppearances election = new ElectionAppearances();
     private final BullyReasons reasons =
             new BullyReasons(election, GroupMessage.COUNTED, GcdBully.Timer.COORDINATOR_TIMEOUT);
 
-    /** The latest delivery, if it delivered an announcement. */
+    /// The latest delivery, if it delivered an announcement.
     private Optional<TraceEvent> announcement = Optional.empty();
 
-    /** Also labels each daemon whose name does not say what it is. */
+    /// Also labels each daemon whose name does not say what it is.
     public static Function<TraceEvent, Map<Address, Appearance>> ofDaemons(Collection<Address> daemons) {
         GcdAppearances group = new GcdAppearances();
         return event -> event.kind() == TraceEvent.Kind.START
@@ -81,7 +81,7 @@ public final class GcdAppearances implements Function<TraceEvent, Map<Address, A
         return ImmutableMap.copyOf(named);
     }
 
-    /** Nodes of the run have names without a port. */
+    /// Nodes of the run have names without a port.
     private static void name(Address address, String name, Map<Address, Appearance> named) {
         if (address.name().contains(":")) {
             named.put(address, Appearance.of("").name(name));

@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Describes the observations of a GCD's group. */
+/// Describes the observations of a GCD's group.
 public final class GcdNarration {
     public static final Sentences SENTENCES = new Sentences()
             .on(
@@ -67,7 +67,7 @@ public final class GcdNarration {
                             + silent.why());
 
     private GcdNarration() {}
-    /** Observations and election messages of members of lab 2, without probes. */
+    /// Observations and election messages of members of lab 2, without probes.
     public static Function<TraceEvent, Optional<String>> ofElections() {
         ElectionNarration election =
                 new ElectionNarration(GroupMessage.COUNTED).withAnswerTimeout(GcdBully.Timer.ANSWER_TIMEOUT);
@@ -85,7 +85,7 @@ public final class GcdNarration {
         };
     }
 
-    /** Names the program whose request a GCD refuses: the sender of the last message. */
+    /// Names the program whose request a GCD refuses: the sender of the last message.
     public static final class OfServer implements Function<TraceEvent, Optional<String>> {
         private String sender = "";
 

@@ -13,7 +13,7 @@ import dsim.document.Table;
 import java.util.Comparator;
 import java.util.List;
 
-/** The answer of lab 1, simulated or live: each member with its greeting, or the reason why none came. */
+/// The answer of lab 1, simulated or live: each member with its greeting, or the reason why none came.
 public record GreetingAnswer(Greetings history) implements PassiveObserver {
 
     private static final int SHOWN_MAX = 9;
@@ -43,7 +43,7 @@ public record GreetingAnswer(Greetings history) implements PassiveObserver {
         return ImmutableList.of(members, answer.showing(replies.size() <= SHOWN_MAX ? members : examples(replies)));
     }
 
-    /** Of many members, a short answer prefers the members that have not answered. */
+    /// Of many members, a short answer prefers the members that have not answered.
     private static Table examples(List<Reply> all) {
         List<Reply> shown = all.stream()
                 .sorted(Comparator.comparing(Reply::isGreeting))

@@ -12,7 +12,7 @@ import dsim.trace.TraceEvent;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Shows at each member of lab 1 whether it has answered the client's greeting. */
+/// Shows at each member of lab 1 whether it has answered the client's greeting.
 public final class GreetingAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     @Override

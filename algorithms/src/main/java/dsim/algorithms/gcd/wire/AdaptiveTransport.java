@@ -14,14 +14,11 @@ import dsim.codec.Codec;
 import dsim.codec.Transport;
 import java.util.Optional;
 
-/**
- * The transport of members with the dialect {@code any}. They write each kind of message with the verb and in the shape
- * in which one of them has last read it. For a kind that they have not read yet, they take the term that fits the
- * others.
- *
- * <p>It suits a group in which all other programs are copies of one. Unlike other transports it has state, which spans
- * connections.
- */
+/// The transport of members with the dialect `any`. They write each kind of message with the verb and in the shape in
+/// which one of them has last read it. For a kind that they have not read yet, they take the term that fits the others.
+///
+/// It suits a group in which all other programs are copies of one. Unlike other transports it has state, which spans
+/// connections.
 public final class AdaptiveTransport implements Transport<GroupMessage> {
 
     private final GroupTransport plain;

@@ -20,14 +20,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 
-/**
- * A member that joins and then sends invalid messages: it answers every request by one, and sends others to all members
- * now and then. Some are mistakes of course programs, others are attacks.
- */
+/// A member that joins and then sends invalid messages: it answers every request by one, and sends others to all
+/// members now and then. Some are mistakes of course programs, others are attacks.
 public final class FuzzingPeer implements Actor<RawMessage, FuzzingPeer.Timer> {
 
     public enum Timer {
-        /** The next invalid messages are due, and the next request to the GCD. */
+        /// The next invalid messages are due, and the next request to the GCD.
         NEXT_ROUND
     }
 
@@ -116,7 +114,7 @@ public final class FuzzingPeer implements Actor<RawMessage, FuzzingPeer.Timer> {
         return new RawMessage(context.random("message").pick(INVALID));
     }
 
-    /** If the GCD cannot be reached, the peer sends to the members that it already knows. */
+    /// If the GCD cannot be reached, the peer sends to the members that it already knows.
     @Override
     public void onDisconnect(Address peer, DisconnectReason why) {
         if (peer.equals(gcd)) {

@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Decodes requests to a GCD. Errors are checked in the order of the published GCDs and answered in their words. */
+/// Decodes requests to a GCD. Errors are checked in the order of the published GCDs and answered in their words.
 final class GcdRequests {
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -82,7 +82,7 @@ final class GcdRequests {
         return value instanceof Pickled.None ? "None" : PythonText.typeOf(value);
     }
 
-    /** The two items that Python unpacks from a value. */
+    /// The two items that Python unpacks from a value.
     private static Optional<ImmutableList<Pickled>> unpacked(Pickled value) {
         Optional<ImmutableList<Pickled>> parts = GroupValues.items(value);
         if (value instanceof Text text) {
@@ -111,7 +111,7 @@ final class GcdRequests {
         return ((Int) value).value().longValueExact();
     }
 
-    /** The IP address of a host, without a name service. */
+    /// The IP address of a host, without a name service.
     private static Optional<String> resolved(String host) {
         if (host.isEmpty()) {
             return Optional.of("0.0.0.0");

@@ -35,19 +35,17 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/**
- * Encodes and decodes one connection. A received message is the answer to the last message sent; before anything was
- * sent, it is a request.
- */
+/// Encodes and decodes one connection. A received message is the answer to the last message sent; before anything was
+/// sent, it is a request.
 public final class GroupCodec implements Codec<GroupMessage> {
 
-    /** How a member of lab 1 begins its answer to anything but a greeting. */
+    /// How a member of lab 1 begins its answer to anything but a greeting.
     public static final String NO_GREETING = "Unexpected message: ";
 
-    /** Longest request: the published GCDs and members read no more bytes. */
+    /// Longest request: the published GCDs and members read no more bytes.
     private static final int REQUEST = 1024;
 
-    /** Longest quotation of an invalid request. */
+    /// Longest quotation of an invalid request.
     private static final int SHOWN = 100;
 
     private static final byte PROTOCOL = (byte) 0x80;
@@ -65,7 +63,7 @@ public final class GroupCodec implements Codec<GroupMessage> {
         this(transport, self, transport::format, (_, _) -> {});
     }
 
-    /** A codec whose format may change with what is read. */
+    /// A codec whose format may change with what is read.
     GroupCodec(
             GroupTransport transport,
             Address self,
@@ -208,10 +206,8 @@ public final class GroupCodec implements Codec<GroupMessage> {
         }
     }
 
-    /**
-     * Whether a request has begun without a protocol number, as all pickles of Python 3 have it: then no more will
-     * come. So the text {@code JOIN}, which could be the beginning of a pickle, is answered at once.
-     */
+    /// Whether a request has begun without a protocol number, as all pickles of Python 3 have it: then no more will
+    /// come. So the text `JOIN`, which could be the beginning of a pickle, is answered at once.
     private boolean isBareText(ByteBuffer in) {
         return asked.isEmpty()
                 && transport.listener() != GroupTransport.Listener.PEER
@@ -250,7 +246,7 @@ public final class GroupCodec implements Codec<GroupMessage> {
         return new Reply(question instanceof Hello ? PythonText.repr(value) : PythonText.str(value), true);
     }
 
-    /** GCDs and members answer such bytes. From them, a bare text is an answer. Otherwise the connection ends. */
+    /// GCDs and members answer such bytes. From them, a bare text is an answer. Otherwise the connection ends.
     private Optional<Decoded<GroupMessage>> onInvalidPickle(ByteBuffer in, MalformedMessageException malformed)
             throws MalformedMessageException {
         if (asked.isPresent() && isReadable(in)) {
@@ -281,7 +277,7 @@ public final class GroupCodec implements Codec<GroupMessage> {
         return in.hasRemaining();
     }
 
-    /** A bare text up to the end of its line. */
+    /// A bare text up to the end of its line.
     private Optional<Decoded<GroupMessage>> line(ByteBuffer in) throws MalformedMessageException {
         int length = in.remaining();
         if (length > REQUEST || !isReadable(in)) {
@@ -301,7 +297,7 @@ public final class GroupCodec implements Codec<GroupMessage> {
         return Optional.of(new Decoded<>(Optional.empty(), message));
     }
 
-    /** A text may end with the connection. GCDs and members also answer incomplete and empty requests. */
+    /// A text may end with the connection. GCDs and members also answer incomplete and empty requests.
     @Override
     public Optional<Decoded<GroupMessage>> decodeLast(ByteBuffer in) throws MalformedMessageException {
         if (isText && in.hasRemaining()) {

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Converts identities, addresses and members between Java and Python values. Other values are ignored. */
+/// Converts identities, addresses and members between Java and Python values. Other values are ignored.
 final class GroupValues {
 
-    /** Most members read from one message. */
+    /// Most members read from one message.
     private static final int MEMBERS = 2000;
 
     private static final int LONGEST_HOST = 255;
@@ -40,7 +40,7 @@ final class GroupValues {
         return new Dict(entries.buildOrThrow());
     }
 
-    /** The dicts of lab 1. Their keys are shared objects, which Python pickles once. */
+    /// The dicts of lab 1. Their keys are shared objects, which Python pickles once.
     static Pickled addresses(List<Address> addresses) {
         Pickled host = Pickled.of("host");
         Pickled port = Pickled.of("port");
@@ -50,7 +50,7 @@ final class GroupValues {
                 .collect(ImmutableList.toImmutableList()));
     }
 
-    /** The items of a tuple or list. */
+    /// The items of a tuple or list.
     static Optional<ImmutableList<Pickled>> items(Pickled value) {
         if (value instanceof Tuple tuple) {
             return Optional.of(tuple.items());
@@ -58,12 +58,12 @@ final class GroupValues {
         return value instanceof Sequence list ? Optional.of(list.items()) : Optional.empty();
     }
 
-    /** The two items of a pair. */
+    /// The two items of a pair.
     static Optional<ImmutableList<Pickled>> pair(Pickled value) {
         return items(value).filter(items -> items.size() == 2);
     }
 
-    /** {@code (20, 1234567)}. */
+    /// `(20, 1234567)`.
     static Optional<ProcessId> id(Pickled value) {
         return pair(value)
                 .flatMap(items -> number(items.get(0))
@@ -78,7 +78,7 @@ final class GroupValues {
                 : Optional.empty();
     }
 
-    /** {@code ('127.0.0.1', 50001)}. */
+    /// `('127.0.0.1', 50001)`.
     static Optional<Address> address(Pickled value) {
         return pair(value).flatMap(items -> address(items.get(0), items.get(1)));
     }
@@ -94,14 +94,14 @@ final class GroupValues {
         return Optional.empty();
     }
 
-    /** Whether a text can be a host name. */
+    /// Whether a text can be a host name.
     private static boolean isHost(String name) {
         return !name.isEmpty()
                 && name.length() <= LONGEST_HOST
                 && name.chars().allMatch(each -> each > ' ' && each < 0x7f);
     }
 
-    /** Members from a dict, keyed by identity or by address, or from a list of dicts or pairs. */
+    /// Members from a dict, keyed by identity or by address, or from a list of dicts or pairs.
     static ImmutableMap<ProcessId, Address> members(Pickled value) {
         Map<ProcessId, Address> members = new LinkedHashMap<>();
         collect(value, members);
@@ -132,7 +132,7 @@ final class GroupValues {
         }));
     }
 
-    /** Distinct addresses from a list of {@code {'host': ..., 'port': ...}} or pairs, or from a dict of members. */
+    /// Distinct addresses from a list of `{'host': ..., 'port': ...}` or pairs, or from a dict of members.
     static ImmutableList<Address> addresses(Pickled value) {
         ImmutableMap<ProcessId, Address> members = members(value);
         if (!members.isEmpty()) {

@@ -21,7 +21,7 @@ import dsim.algorithms.pickle.PythonText;
 import dsim.codec.MalformedMessageException;
 import java.util.Optional;
 
-/** Decodes messages between members of lab 2, in the verbs of all terms and the shapes of all published programs. */
+/// Decodes messages between members of lab 2, in the verbs of all terms and the shapes of all published programs.
 final class PeerMessages {
 
     private static final ImmutableList<String> ELECTION = ImmutableList.of("ELECTION", "ELECT");
@@ -31,12 +31,10 @@ final class PeerMessages {
     private static final ImmutableList<String> PROBE = ImmutableList.of("PROBE");
     private static final int SHOWN = 60;
 
-    /**
-     * The parts of a message.
-     *
-     * @param from the sender, if it is a part of its own
-     * @param isTriple whether an identity is between the verb and the data
-     */
+    /// The parts of a message.
+    ///
+    /// @param from the sender, if it is a part of its own
+    /// @param isTriple whether an identity is between the verb and the data
     private record Parts(
             String verb, Optional<Pickled> data, Optional<ProcessId> from, Optional<ProcessId> to, boolean isTriple) {
 
@@ -47,11 +45,9 @@ final class PeerMessages {
 
     private PeerMessages() {}
 
-    /**
-     * A request.
-     *
-     * @throws MalformedMessageException if the value is none
-     */
+    /// A request.
+    ///
+    /// @throws MalformedMessageException if the value is none
     static GroupMessage question(Pickled value, MessageFormat format) throws MalformedMessageException {
         Optional<Parts> split = parts(value).filter(PeerMessages::isUnderstood);
         if (split.isPresent()) {
@@ -73,7 +69,7 @@ final class PeerMessages {
                 "not an election message: " + (shown.length() > SHOWN ? shown.substring(0, SHOWN) + "..." : shown));
     }
 
-    /** Whether the data, if any, is an identity, an address or a list of members. */
+    /// Whether the data, if any, is an identity, an address or a list of members.
     private static boolean isUnderstood(Parts parts) {
         return parts.data()
                 .filter(data -> !(data instanceof Pickled.Dict)
@@ -84,7 +80,7 @@ final class PeerMessages {
                 .isEmpty();
     }
 
-    /** An answer to an election or a probe, if it is one. */
+    /// An answer to an election or a probe, if it is one.
     static Optional<Ok> ok(Pickled value, MessageFormat format) {
         return parts(value).filter(parts -> parts.hasVerb(OK, format.ok())).map(PeerMessages::ok);
     }
@@ -93,7 +89,7 @@ final class PeerMessages {
         return parts(value).map(Parts::verb);
     }
 
-    /** The shape of an answer to an election. */
+    /// The shape of an answer to an election.
     static Optional<Answering> answering(Pickled value) {
         return parts(value).map(parts -> switch (asking(parts)) {
             case BARE -> value instanceof Text ? Answering.TEXT : Answering.NOTHING;
@@ -103,10 +99,7 @@ final class PeerMessages {
         });
     }
 
-    /**
-     * Splits {@code 'V'}, {@code ('V',)}, {@code ('V', data)}, {@code ('V', id, data)} and {@code (('V', data), (id,
-     * id))}.
-     */
+    /// Splits `'V'`, `('V',)`, `('V', data)`, `('V', id, data)` and `(('V', data), (id, id))`.
     private static Optional<Parts> parts(Pickled value) {
         if (value instanceof Text text) {
             return Optional.of(new Parts(text.value(), Optional.empty(), Optional.empty(), Optional.empty(), false));
@@ -176,7 +169,7 @@ final class PeerMessages {
         return new Ok(sender(parts), members(parts), Optional.empty());
     }
 
-    /** The leader is the sender, an identity, or the only listed member. */
+    /// The leader is the sender, an identity, or the only listed member.
     private static Coordinator coordinator(Parts parts) {
         Optional<ProcessId> id = sender(parts);
         ImmutableMap<ProcessId, Address> members = members(parts);
@@ -189,7 +182,7 @@ final class PeerMessages {
         return new Coordinator(id, parts.to(), members, Optional.of(announcing(parts)));
     }
 
-    /** {@code (id, members)}, or {@code (id, None)}. */
+    /// `(id, members)`, or `(id, None)`.
     private static Optional<ProcessId> wrappedId(Parts parts) {
         return parts.data().flatMap(GroupValues::pair).flatMap(pair -> GroupValues.id(pair.getFirst()));
     }

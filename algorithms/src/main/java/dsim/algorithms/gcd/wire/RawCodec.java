@@ -7,7 +7,7 @@ import dsim.codec.Decoded;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Sends and receives bytes unchanged. */
+/// Sends and receives bytes unchanged.
 public final class RawCodec implements Codec<RawMessage> {
 
     @Override

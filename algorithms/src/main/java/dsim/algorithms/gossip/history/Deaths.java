@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
-/** The reports of dead peers, and their removals by seeds. */
+/// The reports of dead peers, and their removals by seeds.
 public final class Deaths implements TraceSink {
     private static final ImmutableSet<TraceEvent.Kind> KINDS = Sets.immutableEnumSet(
             TraceEvent.Kind.OBSERVATION,
@@ -33,12 +33,10 @@ public final class Deaths implements TraceSink {
     public static final int ROWS_MAX = 1000;
     public static final int DEATHS_TOLD = 4;
 
-    /**
-     * A peer has declared a neighbour dead.
-     *
-     * @param misses the missed replies; 0 if a message of the neighbour has shown that it has restarted
-     * @param seeds the seeds to which the report was sent
-     */
+    /// A peer has declared a neighbour dead.
+    ///
+    /// @param misses the missed replies; 0 if a message of the neighbour has shown that it has restarted
+    /// @param seeds the seeds to which the report was sent
     public record Report(long atNanos, String reporter, PeerId dead, int misses, Set<String> seeds) {}
 
     public record Removal(long atNanos, String seed, PeerId dead, Optional<String> reporter) {}
@@ -51,22 +49,20 @@ public final class Deaths implements TraceSink {
     private final Set<String> crashed = new HashSet<>();
     private final Set<String> rejoined = new HashSet<>();
 
-    /** The latest report of each peer, to which its next messages to the seeds belong. */
+    /// The latest report of each peer, to which its next messages to the seeds belong.
     private final Map<String, Report> latest = new HashMap<>();
 
-    /** The sender of the report that a seed is handling. */
+    /// The sender of the report that a seed is handling.
     private Optional<String> reporter = Optional.empty();
 
     private boolean isCountingMisses;
 
-    /**
-     * Creates the history of a run, with the number of missed replies after which each peer declares a neighbour dead.
-     */
+    /// Creates the history of a run, with the number of missed replies after which each peer declares a neighbour dead.
     public Deaths(ToIntFunction<Address> fatalMisses) {
         this.fatalMisses = fatalMisses;
     }
 
-    /** The missed replies after which a peer reports a neighbour; 0 if the peer sends no liveness requests. */
+    /// The missed replies after which a peer reports a neighbour; 0 if the peer sends no liveness requests.
     public int fatalMisses(Address peer) {
         return fatalMisses.applyAsInt(peer);
     }
@@ -99,7 +95,7 @@ public final class Deaths implements TraceSink {
         }
     }
 
-    /** Empty if the report comes from another program, and its dialect does not name the sender. */
+    /// Empty if the report comes from another program, and its dialect does not name the sender.
     private Optional<String> sender(TraceEvent delivery, Liveness.Report report) {
         return report.author()
                 .map(Address::name)
@@ -126,7 +122,7 @@ public final class Deaths implements TraceSink {
         }
     }
 
-    /** The answer tells of the first dead peers, so all of their rows are kept. */
+    /// The answer tells of the first dead peers, so all of their rows are kept.
     private <R> void add(List<R> rows, R row, PeerId peer) {
         dead.add(peer);
         if (rows.size() < ROWS_MAX || Iterables.contains(Iterables.limit(dead, DEATHS_TOLD), peer)) {
@@ -134,22 +130,22 @@ public final class Deaths implements TraceSink {
         }
     }
 
-    /** The first reports, oldest first. */
+    /// The first reports, oldest first.
     public List<Report> reports() {
         return reports;
     }
 
-    /** The first removals, oldest first. */
+    /// The first removals, oldest first.
     public List<Removal> removals() {
         return removals;
     }
 
-    /** The peers that were reported or removed, earliest first. */
+    /// The peers that were reported or removed, earliest first.
     public Set<PeerId> dead() {
         return dead;
     }
 
-    /** The peers that have joined since their last crash. */
+    /// The peers that have joined since their last crash.
     public Set<String> rejoined() {
         return rejoined;
     }

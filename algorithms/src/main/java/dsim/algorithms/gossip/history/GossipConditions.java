@@ -17,22 +17,22 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Observes which conditions of {@code GossipTheory} a run meets. */
+/// Observes which conditions of `GossipTheory` a run meets.
 public final class GossipConditions implements TraceSink {
 
-    /** Something that has happened in a run, and that some formulas exclude. */
+    /// Something that has happened in a run, and that some formulas exclude.
     public enum Departure {
-        /** A peer has not joined, joined while another one did, or repeated a request. */
+        /// A peer has not joined, joined while another one did, or repeated a request.
         IRREGULAR_JOINS,
-        /** No message was originated after the last change of the links. */
+        /// No message was originated after the last change of the links.
         NO_MESSAGE_ON_FINAL_OVERLAY,
         CRASH,
-        /** A node crashed before all peers had joined, and so before they checked their neighbours. */
+        /// A node crashed before all peers had joined, and so before they checked their neighbours.
         EARLY_CRASH,
-        /** A crash was detected after the restart, which can reveal it early. */
+        /// A crash was detected after the restart, which can reveal it early.
         QUICK_RESTART,
         FALSE_DEATH,
-        /** A message was dropped for another reason than random loss or a crash. */
+        /// A message was dropped for another reason than random loss or a crash.
         OTHER_DROP
     }
 

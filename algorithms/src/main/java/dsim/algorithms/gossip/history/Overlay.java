@@ -20,10 +20,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/**
- * The graph of live peers. Two peers are linked if each has the other among its neighbours. Links to dead peers and
- * one-sided links do not count.
- */
+/// The graph of live peers. Two peers are linked if each has the other among its neighbours. Links to dead peers and
+/// one-sided links do not count.
 public final class Overlay extends OverlayGraph implements StateSink {
 
     private final AddressNumbers numbers = new AddressNumbers();
@@ -36,13 +34,13 @@ public final class Overlay extends OverlayGraph implements StateSink {
         private long incarnation;
         private int degree;
 
-        /** The number of live peers that have it among their neighbours. */
+        /// The number of live peers that have it among their neighbours.
         private int watchers;
 
-        /** Remote until it reports something itself. */
+        /// Remote until it reports something itself.
         private State state = State.REMOTE;
 
-        /** The neighbours that the peer had when it died. */
+        /// The neighbours that the peer had when it died.
         private ImmutableIntArray lastNeighbours = ImmutableIntArray.of();
 
         private final IntSet neighbours = new IntSet();
@@ -79,7 +77,7 @@ public final class Overlay extends OverlayGraph implements StateSink {
         }
     }
 
-    /** Live, the name of a node in the trace differs from the address that others know. */
+    /// Live, the name of a node in the trace differs from the address that others know.
     private void join(Address node, PeerId self) {
         int number = numberOf(self.address());
         numbers.alias(node, number);
@@ -111,7 +109,7 @@ public final class Overlay extends OverlayGraph implements StateSink {
         }
     }
 
-    /** Adds all links of a peer to the degrees and watchers, or subtracts them. */
+    /// Adds all links of a peer to the degrees and watchers, or subtracts them.
     private void countLinks(int node, int sign) {
         peers.get(node).neighbours.forEach(neighbour -> countLink(node, neighbour, sign));
     }
@@ -142,12 +140,12 @@ public final class Overlay extends OverlayGraph implements StateSink {
         onGraphChanged();
     }
 
-    /** Sets the listener that receives each peer whose degree or membership has changed. */
+    /// Sets the listener that receives each peer whose degree or membership has changed.
     void onChange(Consumer<Address> listener) {
         onDegree = number -> listener.accept(numbers.address(number));
     }
 
-    /** Increases whenever the overlay changes. */
+    /// Increases whenever the overlay changes.
     long changes() {
         return changes;
     }
@@ -160,19 +158,19 @@ public final class Overlay extends OverlayGraph implements StateSink {
         return number;
     }
 
-    /** Whether a peer has joined in this incarnation and is up. */
+    /// Whether a peer has joined in this incarnation and is up.
     boolean isMember(PeerId peer) {
         int number = numbers.find(peer.address());
         return number >= 0 && peers.get(number).hasJoined && peers.get(number).incarnation == peer.incarnation();
     }
 
-    /** Whether a live peer has this one, live or dead, among its neighbours. */
+    /// Whether a live peer has this one, live or dead, among its neighbours.
     public boolean isWatched(Address peer) {
         int number = numbers.find(peer);
         return number >= 0 && peers.get(number).watchers > 0;
     }
 
-    /** The number of links of a peer; 0 if it is unknown. */
+    /// The number of links of a peer; 0 if it is unknown.
     int degree(Address peer) {
         int number = numbers.find(peer);
         return number < 0 ? 0 : peers.get(number).degree;
@@ -186,7 +184,7 @@ public final class Overlay extends OverlayGraph implements StateSink {
                 .toArray();
     }
 
-    /** A view of all peers, including dead peers and the peers of other processes. */
+    /// A view of all peers, including dead peers and the peers of other processes.
     @Override
     public List<GraphDiagram.Node> nodes() {
         return Lists.transform(ContiguousSet.closedOpen(0, peers.size()).asList(), this::node);

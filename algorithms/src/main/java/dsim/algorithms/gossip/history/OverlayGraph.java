@@ -20,12 +20,12 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
-/** The metrics of an overlay that need only its graph. A subclass builds the graph from the events of a run. */
+/// The metrics of an overlay that need only its graph. A subclass builds the graph from the events of a run.
 public abstract class OverlayGraph implements TraceSink {
 
     private Optional<OverlayPaths> paths = Optional.empty();
 
-    /** The metrics {@code overlay.*} of a kind of overlay. */
+    /// The metrics `overlay.*` of a kind of overlay.
     public static ImmutableList<MetricDefinition> metrics(Aggregate<? extends OverlayGraph> overlay) {
         return ImmutableList.of(
                 overlay.metric(
@@ -55,16 +55,16 @@ public abstract class OverlayGraph implements TraceSink {
                         OverlayGraph::diameter));
     }
 
-    /** The neighbours of each live peer, both by their position among live peers. */
+    /// The neighbours of each live peer, both by their position among live peers.
     protected abstract int[][] graph();
 
-    /** The number of links of each live peer. */
+    /// The number of links of each live peer.
     public abstract int[] degrees();
 
-    /** The peers to draw, including the dead ones. */
+    /// The peers to draw, including the dead ones.
     public abstract List<GraphDiagram.Node> nodes();
 
-    /** Must be called whenever a peer or a link comes or goes. */
+    /// Must be called whenever a peer or a link comes or goes.
     protected final void onGraphChanged() {
         paths = Optional.empty();
     }
@@ -73,7 +73,7 @@ public abstract class OverlayGraph implements TraceSink {
         return Tally.of(degrees());
     }
 
-    /** The exponent by the usual fit; none if all degrees are equal. */
+    /// The exponent by the usual fit; none if all degrees are equal.
     Measurement alpha() {
         Tally tally = tally();
         return PowerLawFit.usual(Scale.CONTINUOUS, tally)
@@ -108,7 +108,7 @@ public abstract class OverlayGraph implements TraceSink {
                                 "degree-max", (double) degrees.getMax()));
     }
 
-    /** Number of peers by degree, lowest degree first; the value is the mean degree. */
+    /// Number of peers by degree, lowest degree first; the value is the mean degree.
     public Measurement degreeDistribution() {
         Map<Integer, Integer> count = new TreeMap<>();
         Arrays.stream(degrees()).forEach(degree -> count.merge(degree, 1, Integer::sum));
@@ -122,10 +122,8 @@ public abstract class OverlayGraph implements TraceSink {
                 paths().components(), paths().components(), ImmutableMap.of("largest", (double) paths().largest()));
     }
 
-    /**
-     * Diameter of the largest component. Exact if its parts {@code least} and {@code most} agree, as they do in
-     * overlays of moderate size; otherwise there is no value.
-     */
+    /// Diameter of the largest component. Exact if its parts `least` and `most` agree, as they do in overlays of
+    /// moderate size; otherwise there is no value.
     Measurement diameter() {
         OverlayPaths now = paths();
         if (now.largest() == 0) {

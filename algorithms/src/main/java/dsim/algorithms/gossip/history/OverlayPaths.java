@@ -2,35 +2,30 @@ package dsim.algorithms.gossip.history;
 
 import java.util.Arrays;
 
-/**
- * Connected components and diameter of an undirected graph. The diameter is measured in the largest component.
- *
- * <p>The diameter is exact where the bounds meet within {@value #BUDGET} steps, a step being one look at a link: for up
- * to some 10,000 vertices, and for larger graphs with a vertex near to all others.
- *
- * <p>Source: P. Crescenzi, R. Grossi, M. Habib, L. Lanzi, A. Marino, <i>On computing the diameter of real-world
- * undirected graphs</i>, Theor. Comput. Sci. 514, 2013 (iFUB, from the vertex of the highest degree). 64 vertices are
- * searched from at once, after M. Then et al., <i>The more the merrier: efficient multi-source graph traversal</i>,
- * PVLDB 8(4), 2014.
- *
- * <p>JGraphT, with which the tests compare this, needs 33 s for the diameter of 1,500 vertices with two links each, and
- * 245 bytes for a link: 6 GB for 10,000 peers that join by the top half.
- *
- * @param components number of components
- * @param largest number of vertices of the largest component
- * @param least lower bound of the diameter
- * @param most upper bound of the diameter
- */
+/// Connected components and diameter of an undirected graph. The diameter is measured in the largest component.
+///
+/// The diameter is exact where the bounds meet within {@value #BUDGET} steps, a step being one look at a link: for up
+/// to some 10,000 vertices, and for larger graphs with a vertex near to all others.
+///
+/// Source: P. Crescenzi, R. Grossi, M. Habib, L. Lanzi, A. Marino, _On computing the diameter of real-world undirected
+/// graphs_, Theor. Comput. Sci. 514, 2013 (iFUB, from the vertex of the highest degree). 64 vertices are searched from
+/// at once, after M. Then et al., _The more the merrier: efficient multi-source graph traversal_, PVLDB 8(4), 2014.
+///
+/// JGraphT, with which the tests compare this, needs 33 s for the diameter of 1,500 vertices with two links each, and
+/// 245 bytes for a link: 6 GB for 10,000 peers that join by the top half.
+///
+/// @param components number of components
+/// @param largest number of vertices of the largest component
+/// @param least lower bound of the diameter
+/// @param most upper bound of the diameter
 record OverlayPaths(int components, int largest, int least, int most) {
 
     private static final long BUDGET = 10_000_000;
     private static final int UNSEEN = -1;
 
-    /**
-     * Searches a graph.
-     *
-     * @param neighbours the neighbours of each vertex
-     */
+    /// Searches a graph.
+    ///
+    /// @param neighbours the neighbours of each vertex
     static OverlayPaths of(int[][] neighbours) {
         return new Search(neighbours).result();
     }
@@ -66,7 +61,7 @@ record OverlayPaths(int components, int largest, int least, int most) {
             return hub == UNSEEN ? new OverlayPaths(0, 0, 0, 0) : diameter(components, largest, hub);
         }
 
-        /** The first vertex of highest degree in the component that was searched last. */
+        /// The first vertex of highest degree in the component that was searched last.
         private int hub() {
             return Arrays.stream(queue, 0, reached)
                     .reduce((best, each) -> neighbours[each].length > neighbours[best].length ? each : best)
@@ -93,7 +88,7 @@ record OverlayPaths(int components, int largest, int least, int most) {
             return new OverlayPaths(components, largest, least, least);
         }
 
-        /** The distance of the vertex furthest from the start: a breadth-first search among vertices not yet seen. */
+        /// The distance of the vertex furthest from the start: a breadth-first search among vertices not yet seen.
         private int eccentricity(int start) {
             distances[start] = 0;
             queue[0] = start;
@@ -110,9 +105,7 @@ record OverlayPaths(int components, int largest, int least, int most) {
             return distances[queue[reached - 1]];
         }
 
-        /**
-         * The greatest eccentricity of up to 64 vertices: a breadth-first search from each, in one bit of each word.
-         */
+        /// The greatest eccentricity of up to 64 vertices: a breadth-first search from each, in one bit of each word.
         private int eccentricity(int[] starts) {
             long[] seen = new long[neighbours.length];
             for (int i = 0; i < starts.length; i++) {

@@ -5,33 +5,29 @@ import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import java.util.Optional;
 
-/** Chooses the fit whose α describes an overlay, so that a run and {@code measure alpha} quote the same number. */
+/// Chooses the fit whose α describes an overlay, so that a run and `measure alpha` quote the same number.
 public final class QuotedFit {
-    /**
-     * A smaller overlay has only a handful of possible degrees, so its discrete α hardly depends on how it has grown.
-     */
+    /// A smaller overlay has only a handful of possible degrees, so its discrete α hardly depends on how it has grown.
     public static final int PEERS_MIN = 10;
 
-    /**
-     * Under a power law, most peers share a few low degrees. With this many different degrees per peer, hardly any do.
-     */
+    /// Under a power law, most peers share a few low degrees. With this many different degrees per peer, hardly any do.
     private static final double EVEN_SHARE = 2 / 3.0;
 
     private QuotedFit() {}
 
-    /** The discrete fit if it makes sense, and otherwise the usual fit. Empty if the degrees allow no fit. */
+    /// The discrete fit if it makes sense, and otherwise the usual fit. Empty if the degrees allow no fit.
     public static Optional<PowerLawFit> of(Tally degrees) {
         return allowsDiscreteFit(degrees) && !isEven(degrees)
                 ? Optional.of(PowerLawFit.of(Scale.DISCRETE, degrees))
                 : PowerLawFit.usual(Scale.CONTINUOUS, degrees);
     }
 
-    /** Whether there are enough peers, and two different degrees above zero. */
+    /// Whether there are enough peers, and two different degrees above zero.
     public static boolean allowsDiscreteFit(Tally degrees) {
         return degrees.n() >= PEERS_MIN && degrees.distinct() - degrees.indexOf(1) >= 2;
     }
 
-    /** Whether all degrees are about equally frequent, so that they have no tail. */
+    /// Whether all degrees are about equally frequent, so that they have no tail.
     public static boolean isEven(Tally degrees) {
         return degrees.n() >= PEERS_MIN && degrees.distinct() > EVEN_SHARE * degrees.n();
     }

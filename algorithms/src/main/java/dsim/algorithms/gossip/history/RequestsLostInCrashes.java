@@ -10,21 +10,19 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Finds the liveness requests that a peer has not answered because it was down. They justify a report even after its
- * restart.
- */
+/// Finds the liveness requests that a peer has not answered because it was down. They justify a report even after its
+/// restart.
 final class RequestsLostInCrashes implements MessageSink {
 
-    /** The lab's dialects use a new port for each message, so peers are known by their hosts. */
+    /// The lab's dialects use a new port for each message, so peers are known by their hosts.
     private record Watch(String asker, String neighbour) {}
 
     private final Map<String, Long> downSinceNanos = new HashMap<>();
 
-    /** The peers that wait for a reply of each peer. */
+    /// The peers that wait for a reply of each peer.
     private final SetMultimap<String, String> askers = HashMultimap.create();
 
-    /** The time of the first crash that has cost a request since the last reply. */
+    /// The time of the first crash that has cost a request since the last reply.
     private final Map<Watch, Long> causes = new HashMap<>();
 
     @Override
@@ -52,7 +50,7 @@ final class RequestsLostInCrashes implements MessageSink {
         }
     }
 
-    /** Forgets a peer's open requests to a neighbour. Returns the time of the crash in which one of them was lost. */
+    /// Forgets a peer's open requests to a neighbour. Returns the time of the crash in which one of them was lost.
     Optional<Long> endWait(Address asker, Address neighbour) {
         askers.remove(neighbour.host(), asker.host());
         return Optional.ofNullable(causes.remove(new Watch(asker.host(), neighbour.host())));

@@ -12,12 +12,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** The peers that each seed of this run lists. A seed begins with an empty list when it restarts. */
+/// The peers that each seed of this run lists. A seed begins with an empty list when it restarts.
 public final class SeedEntries implements StateSink {
     private final Map<Address, Map<Address, PeerId>> lists = new HashMap<>();
     private final Set<Address> down = new HashSet<>();
 
-    /** The seeds that have listed a peer since their last crash. */
+    /// The seeds that have listed a peer since their last crash.
     private final Set<Address> active = new HashSet<>();
 
     @Override
@@ -40,12 +40,12 @@ public final class SeedEntries implements StateSink {
         return lists.computeIfAbsent(seed, _ -> new HashMap<>());
     }
 
-    /** The list of each seed. For a seed that is down, this is its last list. */
+    /// The list of each seed. For a seed that is down, this is its last list.
     public Map<Address, Map<Address, PeerId>> all() {
         return lists;
     }
 
-    /** The lists of the running seeds at which a peer has registered. */
+    /// The lists of the running seeds at which a peer has registered.
     public Map<Address, Map<Address, PeerId>> ofRunningSeeds() {
         return Maps.filterKeys(lists, active::contains);
     }

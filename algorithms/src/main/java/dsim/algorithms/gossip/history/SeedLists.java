@@ -21,14 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Compares the lists of the running seeds with the overlay. A seed reports its list some time after the last change, so
- * the comparison is meaningful when the network is at rest.
- *
- * <p>An entry refers to the incarnation of a peer that last registered with that seed. A peer that restarted and
- * registered elsewhere may still be listed in its earlier incarnation, because seeds do not communicate: such an entry
- * is a ghost, like the entry of a peer that is down.
- */
+/// Compares the lists of the running seeds with the overlay. A seed reports its list some time after the last change,
+/// so the comparison is meaningful when the network is at rest.
+///
+/// An entry refers to the incarnation of a peer that last registered with that seed. A peer that restarted and
+/// registered elsewhere may still be listed in its earlier incarnation, because seeds do not communicate: such an entry
+/// is a ghost, like the entry of a peer that is down.
 public final class SeedLists implements StateSink {
 
     private final Overlay overlay;
@@ -40,30 +38,26 @@ public final class SeedLists implements StateSink {
         private ImmutableList<PeerEntry> list = ImmutableList.of();
         private final Map<Address, PeerId> registered = new HashMap<>();
 
-        /** The position of each peer in the list. */
+        /// The position of each peer in the list.
         private Map<Address, Integer> positions = ImmutableMap.of();
 
-        /** The positions of the entries with a wrong degree. */
+        /// The positions of the entries with a wrong degree.
         private final BitSet wrong = new BitSet();
     }
 
     record WrongEntry(Address seed, PeerEntry entry, int degree) {}
 
-    /**
-     * The result of comparing all lists with the overlay.
-     *
-     * @param entries entries of live peers, in the incarnation that registered with the seed
-     * @param wrong the number of these with a wrong degree
-     * @param ghosts all other entries
-     * @param degreeSum the sum of the listed degrees, each peer once; twice the number of links if all is correct
-     */
+    /// The result of comparing all lists with the overlay.
+    ///
+    /// @param entries entries of live peers, in the incarnation that registered with the seed
+    /// @param wrong the number of these with a wrong degree
+    /// @param ghosts all other entries
+    /// @param degreeSum the sum of the listed degrees, each peer once; twice the number of links if all is correct
     record Comparison(long entries, long wrong, long ghosts, long degreeSum) {}
 
-    /**
-     * Compares with an overlay.
-     *
-     * @param overlay receives the events before this object does
-     */
+    /// Compares with an overlay.
+    ///
+    /// @param overlay receives the events before this object does
     public SeedLists(Overlay overlay) {
         this.overlay = overlay;
         overlay.onChange(peer -> seeds.values().forEach(seed -> check(seed, peer)));
@@ -112,7 +106,7 @@ public final class SeedLists implements StateSink {
         return peer == null || !overlay.isMember(peer);
     }
 
-    /** The last entry with a wrong degree. */
+    /// The last entry with a wrong degree.
     Optional<WrongEntry> example() {
         Optional<WrongEntry> example = Optional.empty();
         for (Map.Entry<Address, SeedState> seed : seeds.entrySet()) {
@@ -124,7 +118,7 @@ public final class SeedLists implements StateSink {
         return example;
     }
 
-    /** The running peers that are in the list of no running seed. */
+    /// The running peers that are in the list of no running seed.
     ImmutableList<Address> unlisted() {
         return peers.stream()
                 .filter(peer -> seeds.values().stream().noneMatch(seed -> seed.positions.containsKey(peer)))

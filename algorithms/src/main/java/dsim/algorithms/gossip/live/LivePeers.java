@@ -30,12 +30,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reports the neighbours of {@code live gossip-peer}. The run fails if no peer joins. */
+/// Reports the neighbours of `live gossip-peer`. The run fails if no peer joins.
 public final class LivePeers implements AdvisingObserver {
 
     private static final int NAMES_MAX = 5;
 
-    /** A little more than the 13 s between the liveness requests of the lab. */
+    /// A little more than the 13 s between the liveness requests of the lab.
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(15);
 
     private static final String OVERLAPPING_JOINS =
@@ -101,7 +101,7 @@ public final class LivePeers implements AdvisingObserver {
         }
     }
 
-    /** A neighbour connects for its next liveness request at the latest, unless its dialect keeps connections open. */
+    /// A neighbour connects for its next liveness request at the latest, unless its dialect keeps connections open.
     @Override
     public Optional<Peers> peers() {
         return Optional.of(new Peers(

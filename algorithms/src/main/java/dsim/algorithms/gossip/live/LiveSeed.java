@@ -12,10 +12,8 @@ import dsim.document.Section;
 import dsim.trace.TraceEvent;
 import java.util.Map;
 
-/**
- * Tells {@code live gossip-seed} at which addresses the peers look for seeds, and reports how many peers the seed lists
- * and which it has removed.
- */
+/// Tells `live gossip-seed` at which addresses the peers look for seeds, and reports how many peers the seed lists and
+/// which it has removed.
 public record LiveSeed(ImmutableList<Address> listedAddresses, Deaths deaths, SeedEntries entries)
         implements AdvisingObserver {
 

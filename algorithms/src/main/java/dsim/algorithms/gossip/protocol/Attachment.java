@@ -5,10 +5,8 @@ import dsim.random.Rng;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/**
- * The rule by which a newcomer selects its first neighbours among the peers that it knows, and by which a peer refuses
- * further links. The README of this package shows the overlay that each rule builds.
- */
+/// The rule by which a newcomer selects its first neighbours among the peers that it knows, and by which a peer refuses
+/// further links. The README of this package shows the overlay that each rule builds.
 public record Attachment(
         @Param(value = "rule by which a newcomer selects its neighbours", byDefault = "top-half")
         Rule attach,
@@ -27,26 +25,22 @@ public record Attachment(
         int mostLinks) {
 
     public enum Rule {
-        /** The n/2 peers of highest degree, ties broken at random; n counts the newcomer. */
+        /// The n/2 peers of highest degree, ties broken at random; n counts the newcomer.
         TOP_HALF,
-        /**
-         * Like {@link #TOP_HALF}, but n does not count the newcomer. A newcomer that knows any peer requests at least
-         * one link: otherwise the second peer would request ⌊1/2⌋ = 0.
-         */
+        /// Like [#TOP_HALF], but n does not count the newcomer. A newcomer that knows any peer requests at least one
+        /// link: otherwise the second peer would request ⌊1/2⌋ = 0.
         TOP_HALF_EXCLUSIVE,
-        /** Random peers with equal probability: the null hypothesis, with exponentially decreasing degrees. */
+        /// Random peers with equal probability: the null hypothesis, with exponentially decreasing degrees.
         UNIFORM,
-        /**
-         * Random peers with weight k + a, k being their degree.
-         *
-         * <p>Source: A.-L. Barabási, R. Albert, <i>Emergence of Scaling in Random Networks</i>, Science 286, 1999 (a =
-         * 0); S. N. Dorogovtsev, J. F. F. Mendes, A. N. Samukhin, <i>Structure of Growing Networks with Preferential
-         * Linking</i>, Phys. Rev. Lett. 85, 2000: P(k) decreases as k^−(3 + a/m).
-         */
+        /// Random peers with weight k + a, k being their degree.
+        ///
+        /// Source: A.-L. Barabási, R. Albert, _Emergence of Scaling in Random Networks_, Science 286, 1999 (a = 0); S.
+        /// N. Dorogovtsev, J. F. F. Mendes, A. N. Samukhin, _Structure of Growing Networks with Preferential Linking_,
+        /// Phys. Rev. Lett. 85, 2000: P(k) decreases as k^−(3 + a/m).
         PREFERENTIAL,
-        /** Random peers below the maximum; a peer at the maximum refuses. */
+        /// Random peers below the maximum; a peer at the maximum refuses.
         CAPPED_RANDOM,
-        /** All peers: the complete graph that the theory of epidemics assumes. */
+        /// All peers: the complete graph that the theory of epidemics assumes.
         EVERYBODY
     }
 
@@ -61,7 +55,7 @@ public record Attachment(
         }
     }
 
-    /** The number of links that a newcomer requests; at most {@code known}, the number of peers that it knows. */
+    /// The number of links that a newcomer requests; at most `known`, the number of peers that it knows.
     public int wanted(int known) {
         return switch (attach) {
             case TOP_HALF -> (known + 1) / 2;
@@ -71,12 +65,10 @@ public record Attachment(
         };
     }
 
-    /**
-     * Selects peers.
-     *
-     * @param count the number of peers wanted, at most all
-     * @return the positions of the selected peers, distinct; fewer than wanted if no more are eligible
-     */
+    /// Selects peers.
+    ///
+    /// @param count the number of peers wanted, at most all
+    /// @return the positions of the selected peers, distinct; fewer than wanted if no more are eligible
     public int[] choose(KnownPeers known, int count, Rng rng) {
         return switch (attach) {
             case TOP_HALF, TOP_HALF_EXCLUSIVE -> highestDegrees(known, count, rng);
@@ -90,12 +82,12 @@ public record Attachment(
         };
     }
 
-    /** Whether a peer with this number of links accepts one more. */
+    /// Whether a peer with this number of links accepts one more.
     public boolean hasRoom(int currentLinks) {
         return attach != Rule.CAPPED_RANDOM || currentLinks < mostLinks;
     }
 
-    /** Whether it is the rule of the course assignment, in either reading. */
+    /// Whether it is the rule of the course assignment, in either reading.
     public boolean isTopHalf() {
         return attach == Rule.TOP_HALF || attach == Rule.TOP_HALF_EXCLUSIVE;
     }
@@ -123,7 +115,7 @@ public record Attachment(
         return chosen;
     }
 
-    /** A position drawn by weight; with equal probability if no weight is left. */
+    /// A position drawn by weight; with equal probability if no weight is left.
     private static int weighted(double[] weights, int[] taken, int size, Rng rng) {
         double total = 0;
         for (double weight : weights) {
@@ -149,7 +141,7 @@ public record Attachment(
         return last;
     }
 
-    /** The positions of the peers whose degree is in a range. */
+    /// The positions of the peers whose degree is in a range.
     private static int[] eligible(KnownPeers known, int least, int most) {
         int[] positions = new int[known.size()];
         int count = 0;
@@ -161,7 +153,7 @@ public record Attachment(
         return Arrays.copyOf(positions, count);
     }
 
-    /** A random sample without replacement: the beginning of a Fisher-Yates shuffle. */
+    /// A random sample without replacement: the beginning of a Fisher-Yates shuffle.
     private static int[] sample(int[] positions, int count, Rng rng) {
         for (int i = 0; i < count; i++) {
             int other = i + rng.below(positions.length - i);

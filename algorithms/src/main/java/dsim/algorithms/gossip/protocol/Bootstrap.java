@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.Param;
 
-/** The seeds through which a peer joins. */
+/// The seeds through which a peer joins.
 public record Bootstrap(
         @Param(value = "all seeds of the network, one IP:PORT per line", byDefault = "seed", file = true)
         ImmutableList<Address> seeds) {
@@ -19,7 +19,7 @@ public record Bootstrap(
         }
     }
 
-    /** The number of seeds that a peer registers with: ⌊S/2⌋ + 1, so that any two peers have a seed in common. */
+    /// The number of seeds that a peer registers with: ⌊S/2⌋ + 1, so that any two peers have a seed in common.
     public int quorum() {
         return seeds.size() / 2 + 1;
     }

@@ -3,7 +3,7 @@ package dsim.algorithms.gossip.protocol;
 import dsim.algorithm.Param;
 import java.time.Duration;
 
-/** How a peer forwards a message that it receives for the first time. */
+/// How a peer forwards a message that it receives for the first time.
 public record Dissemination(
         @Param(value = "how a peer forwards a new message", byDefault = "flood")
         Strategy spread,
@@ -25,19 +25,15 @@ public record Dissemination(
         int pushRounds) {
 
     public enum Strategy {
-        /** Once, to all neighbours except the sender. */
+        /// Once, to all neighbours except the sender.
         FLOOD,
-        /** Once, to all neighbours including the sender. */
+        /// Once, to all neighbours including the sender.
         FLOOD_BACK,
-        /**
-         * Once, to randomly chosen neighbours (infect and die). The fraction of {@link Dissemination#fanout} is the
-         * probability of one more; a peer with fewer neighbours sends to all.
-         */
+        /// Once, to randomly chosen neighbours (infect and die). The fraction of [Dissemination#fanout] is the
+        /// probability of one more; a peer with fewer neighbours sends to all.
         FANOUT,
-        /**
-         * To one random neighbour per round. Rounds begin when a peer's clock shows a multiple of their length, so that
-         * peers with correct clocks are synchronous.
-         */
+        /// To one random neighbour per round. Rounds begin when a peer's clock shows a multiple of their length, so
+        /// that peers with correct clocks are synchronous.
         PUSH
     }
 }

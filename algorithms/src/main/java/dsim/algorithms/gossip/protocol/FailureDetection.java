@@ -14,7 +14,7 @@ import dsim.network.Units;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How a peer finds out that a neighbour is dead. */
+/// How a peer finds out that a neighbour is dead.
 public record FailureDetection(
         @Param(
                 value =
@@ -47,15 +47,13 @@ public record FailureDetection(
         });
     }
 
-    /** The missed replies after which a neighbour counts as dead; 0 if the peer sends no liveness requests. */
+    /// The missed replies after which a neighbour counts as dead; 0 if the peer sends no liveness requests.
     public int fatalMisses() {
         return livenessEvery.isPresent() ? misses : 0;
     }
 
-    /**
-     * When unanswered liveness requests are counted. A later answer still clears the count; but if one miss is fatal,
-     * that would be too late, so the count waits until just before the next request.
-     */
+    /// When unanswered liveness requests are counted. A later answer still clears the count; but if one miss is fatal,
+    /// that would be too late, so the count waits until just before the next request.
     public Duration countAfter() {
         if (misses != 1) {
             return answerWithin;
@@ -65,10 +63,8 @@ public record FailureDetection(
                 .orElse(answerWithin);
     }
 
-    /**
-     * The faults that a peer tolerates. It passes a message on only once, so a peer that is down or cut off misses the
-     * message.
-     */
+    /// The faults that a peer tolerates. It passes a message on only once, so a peer that is down or cut off misses the
+    /// message.
     public Tolerance tolerance() {
         return Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK)
                 .forCheck("no-duplicate-delivery", FaultKind.values())

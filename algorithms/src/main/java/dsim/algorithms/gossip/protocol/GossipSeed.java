@@ -11,24 +11,21 @@ import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerList;
 import dsim.algorithms.gossip.protocol.GossipMessage.Register;
 
-/**
- * A seed of the gossip network: registers peers, returns lists of peers with their degrees, and removes dead peers.
- *
- * <p>Source: the course assignment on gossip networks, where peers find each other through seeds that are always up.
- * Late and duplicate messages, and those from earlier incarnations or unlisted peers, change nothing
- * ({@link PeerRegistry}).
- *
- * <p>Known limits: seeds do not communicate, so a seed with which no neighbour of a dead peer has registered keeps
- * listing it. A seed restarts with an empty list. Registered peers are trusted: a false report removes a live peer.
- */
+/// A seed of the gossip network: registers peers, returns lists of peers with their degrees, and removes dead peers.
+///
+/// Source: the course assignment on gossip networks, where peers find each other through seeds that are always up. Late
+/// and duplicate messages, and those from earlier incarnations or unlisted peers, change nothing ([PeerRegistry]).
+///
+/// Known limits: seeds do not communicate, so a seed with which no neighbour of a dead peer has registered keeps
+/// listing it. A seed restarts with an empty list. Registered peers are trusted: a false report removes a live peer.
 public final class GossipSeed implements Actor<GossipMessage, GossipSeed.Timer> {
 
     public enum Timer {
-        /** Report the list to the checks, if it has not changed since this timer was set. */
+        /// Report the list to the checks, if it has not changed since this timer was set.
         REPORT_LIST
     }
 
-    /** Peers with longer host names are ignored: a page has room for some hundred entries of this length. */
+    /// Peers with longer host names are ignored: a page has room for some hundred entries of this length.
     private static final int HOST_LENGTH = 100;
 
     private final SeedConfig config;

@@ -3,15 +3,13 @@ package dsim.algorithms.gossip.protocol;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
 
-/**
- * A set of numbers from 0 on: a hash table or a bit set, whichever is smaller. 10,000 peers that join by the top half
- * have 25 million links; they take 13 MB here, and 2 GB in sets of {@code Integer}.
- */
+/// A set of numbers from 0 on: a hash table or a bit set, whichever is smaller. 10,000 peers that join by the top half
+/// have 25 million links; they take 13 MB here, and 2 GB in sets of `Integer`.
 public final class IntSet {
 
     private static final int SMALLEST = 4;
 
-    /** Open addressing, each number plus 1, so that 0 is free; or, if {@code isDense}, 32 bits in each. */
+    /// Open addressing, each number plus 1, so that 0 is free; or, if `isDense`, 32 bits in each.
     private int[] table = new int[SMALLEST];
 
     private boolean isDense;
@@ -29,7 +27,7 @@ public final class IntSet {
         return table[slot(number)] != 0;
     }
 
-    /** Adds a number; false if the set contains it already. */
+    /// Adds a number; false if the set contains it already.
     public boolean add(int number) {
         highest = Math.max(highest, number);
         if (isDense) {
@@ -75,7 +73,7 @@ public final class IntSet {
         }
     }
 
-    /** Removes a number; false if the set does not contain it. */
+    /// Removes a number; false if the set does not contain it.
     public boolean remove(int number) {
         if (!contains(number)) {
             return false;
@@ -89,7 +87,7 @@ public final class IntSet {
         return true;
     }
 
-    /** Moves entries that the free slot would make unreachable. */
+    /// Moves entries that the free slot would make unreachable.
     private void closeGap(int freed) {
         int gap = freed;
         int mask = table.length - 1;
@@ -117,7 +115,7 @@ public final class IntSet {
         return mixed ^ mixed >>> 15;
     }
 
-    /** Visits all numbers, in an order that depends on earlier calls only. The set must not change meanwhile. */
+    /// Visits all numbers, in an order that depends on earlier calls only. The set must not change meanwhile.
     public void forEach(IntConsumer action) {
         for (int i = 0; i < table.length; i++) {
             if (isDense) {

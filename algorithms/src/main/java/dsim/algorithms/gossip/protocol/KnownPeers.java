@@ -7,10 +7,8 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The union of the lists of several seeds. If they differ in a degree the highest is used: a seed with a lower one has
- * not yet received all reports. Stored in arrays, because 10,000 newcomers read 50 million entries.
- */
+/// The union of the lists of several seeds. If they differ in a degree the highest is used: a seed with a lower one has
+/// not yet received all reports. Stored in arrays, because 10,000 newcomers read 50 million entries.
 public final class KnownPeers {
 
     private static final int SMALLEST = 16;
@@ -20,14 +18,12 @@ public final class KnownPeers {
     private int[] degrees = new int[SMALLEST];
     private int size;
 
-    /** Hash table with open addressing: the position of each address, plus 1. */
+    /// Hash table with open addressing: the position of each address, plus 1.
     private int[] index = new int[2 * SMALLEST];
 
-    /**
-     * Adds a list. Negative degrees are treated as 0.
-     *
-     * @throws IllegalStateException if peers have been removed
-     */
+    /// Adds a list. Negative degrees are treated as 0.
+    ///
+    /// @throws IllegalStateException if peers have been removed
     @SuppressWarnings("ReferenceEquality") // CLOSED is a sentinel
     public void unite(ImmutableList<PeerEntry> list) {
         if (index == CLOSED) {
@@ -39,7 +35,7 @@ public final class KnownPeers {
         list.forEach(each -> put(each.address(), Math.max(0, each.degree())));
     }
 
-    /** Adds one peer, before any has been removed. */
+    /// Adds one peer, before any has been removed.
     public void put(Address address, int degree) {
         int slot = slot(address);
         if (index[slot] != 0) {
@@ -56,7 +52,7 @@ public final class KnownPeers {
         index[slot] = ++size;
     }
 
-    /** Makes room for a number of peers, which is a power of two. */
+    /// Makes room for a number of peers, which is a power of two.
     private void grow(int capacity) {
         addresses = Arrays.copyOf(addresses, capacity);
         degrees = Arrays.copyOf(degrees, capacity);
@@ -87,10 +83,8 @@ public final class KnownPeers {
         return degrees[position];
     }
 
-    /**
-     * The degree of a peer by its rank, from 1 for the highest. Degrees are counted, unless they exceed the number of
-     * peers.
-     */
+    /// The degree of a peer by its rank, from 1 for the highest. Degrees are counted, unless they exceed the number of
+    /// peers.
     int degreeOfRank(int rank) {
         int[] counts = new int[size + 1];
         for (int position = 0; position < size; position++) {
@@ -106,12 +100,10 @@ public final class KnownPeers {
         return degree;
     }
 
-    /**
-     * Removes peers. No list can be added afterwards.
-     *
-     * @param positions distinct
-     * @return the removed peers, in the order of the positions given
-     */
+    /// Removes peers. No list can be added afterwards.
+    ///
+    /// @param positions distinct
+    /// @return the removed peers, in the order of the positions given
     public ImmutableList<Address> take(int[] positions) {
         ImmutableList.Builder<Address> taken = ImmutableList.builderWithExpectedSize(positions.length);
         for (int position : positions) {

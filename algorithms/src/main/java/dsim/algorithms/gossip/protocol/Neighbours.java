@@ -6,11 +6,9 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The neighbours of a peer, with their incarnations and unanswered liveness requests. Stored in arrays of about 20
- * bytes per neighbour: 10,000 peers that join by the top half have 50 million neighbours in all, 1 GB here and 4 GB in
- * hash maps.
- */
+/// The neighbours of a peer, with their incarnations and unanswered liveness requests. Stored in arrays of about 20
+/// bytes per neighbour: 10,000 peers that join by the top half have 50 million neighbours in all, 1 GB here and 4 GB in
+/// hash maps.
 final class Neighbours {
 
     private static final int SMALLEST = 4;
@@ -25,10 +23,8 @@ final class Neighbours {
     private byte[] misses = new byte[SMALLEST];
     private int size;
 
-    /**
-     * Hash table with open addressing: the position of each neighbour plus 1, and above it some bits of the address's
-     * key, so that most comparisons need no address.
-     */
+    /// Hash table with open addressing: the position of each neighbour plus 1, and above it some bits of the address's
+    /// key, so that most comparisons need no address.
     private int[] index = new int[2 * SMALLEST];
 
     int size() {
@@ -43,7 +39,7 @@ final class Neighbours {
         return new PeerId(address(position), incarnations[position]);
     }
 
-    /** The position of a neighbour; negative if the address is none. */
+    /// The position of a neighbour; negative if the address is none.
     int positionOf(Address address) {
         return (index[slot(address)] & POSITION) - 1;
     }
@@ -56,7 +52,7 @@ final class Neighbours {
         return incarnations[position];
     }
 
-    /** Adds a neighbour that is not in the list yet, and returns its position. */
+    /// Adds a neighbour that is not in the list yet, and returns its position.
     int add(PeerId peer) {
         if (size == incarnations.length) {
             int more = size + (size >> 1);
@@ -84,7 +80,7 @@ final class Neighbours {
         index[slot(address)] = mark(address) | position + 1;
     }
 
-    /** Removes a neighbour; the last one moves to its position. */
+    /// Removes a neighbour; the last one moves to its position.
     void remove(int position) {
         closeGap(slot(address(position)));
         int last = --size;
@@ -98,7 +94,7 @@ final class Neighbours {
         addresses[last] = null;
     }
 
-    /** Moves entries that the free slot would make unreachable. */
+    /// Moves entries that the free slot would make unreachable.
     private void closeGap(int freed) {
         int gap = freed;
         int mask = index.length - 1;
@@ -134,19 +130,19 @@ final class Neighbours {
         return (int) (address.key() >>> 7) & index.length - 1;
     }
 
-    /** Counts a liveness request to every neighbour. */
+    /// Counts a liveness request to every neighbour.
     void countRequests() {
         for (int position = 0; position < size; position++) {
             misses[position]++;
         }
     }
 
-    /** Resets the count of a neighbour that has answered. */
+    /// Resets the count of a neighbour that has answered.
     void countAnswer(int position) {
         misses[position] = 0;
     }
 
-    /** The neighbours with at least this number of consecutive unanswered requests. */
+    /// The neighbours with at least this number of consecutive unanswered requests.
     ImmutableList<PeerId> unresponsive(int requests) {
         ImmutableList.Builder<PeerId> silent = ImmutableList.builder();
         for (int position = 0; position < size; position++) {

@@ -4,7 +4,7 @@ import dsim.algorithm.Param;
 import dsim.codec.Transport;
 import java.util.Optional;
 
-/** How a peer of the gossip network behaves. */
+/// How a peer of the gossip network behaves.
 public record PeerConfig(
         Bootstrap bootstrap,
         Attachment attachment,
@@ -33,16 +33,12 @@ public record PeerConfig(
 
     public enum Bug {
         NONE,
-        /**
-         * A peer that receives a second message before it has passed on the first forgets the first. Needs
-         * {@code spread: push}.
-         */
+        /// A peer that receives a second message before it has passed on the first forgets the first. Needs
+        /// `spread: push`.
         FORGETS_FIRST
     }
 
-    /**
-     * Whether a peer replaces dead neighbours. The course assignment, where peers join by the top half, does without.
-     */
+    /// Whether a peer replaces dead neighbours. The course assignment, where peers join by the top half, does without.
     boolean isReconnecting() {
         return reconnect.orElse(!attachment.isTopHalf());
     }

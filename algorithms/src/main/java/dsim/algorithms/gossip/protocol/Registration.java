@@ -8,10 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The state of a registration with a quorum of seeds: the open requests and the pages received. A seed that does not
- * answer is replaced by the next one, cyclically.
- */
+/// The state of a registration with a quorum of seeds: the open requests and the pages received. A seed that does not
+/// answer is replaced by the next one, cyclically.
 final class Registration {
 
     private final ImmutableList<Address> order;
@@ -27,27 +25,25 @@ final class Registration {
         private final IntSet pages = new IntSet();
     }
 
-    /**
-     * A registration without requests.
-     *
-     * @param order all seeds, the preferred ones first
-     * @param quorum number of lists wanted, at most the number of seeds
-     * @param tries number of requests to a seed before another one replaces it
-     */
+    /// A registration without requests.
+    ///
+    /// @param order all seeds, the preferred ones first
+    /// @param quorum number of lists wanted, at most the number of seeds
+    /// @param tries number of requests to a seed before another one replaces it
     Registration(ImmutableList<Address> order, int quorum, int tries) {
         this.order = order;
         this.quorum = quorum;
         this.tries = tries;
     }
 
-    /** Removes the seeds that have not answered any request, and returns their number. */
+    /// Removes the seeds that have not answered any request, and returns their number.
     int giveUp() {
         int before = open.size();
         open.values().removeIf(request -> request.attempts == tries);
         return before - open.size();
     }
 
-    /** The seeds to ask now: those that have not answered, and replacements for those given up. */
+    /// The seeds to ask now: those that have not answered, and replacements for those given up.
     ImmutableList<Address> nextRound() {
         for (int i = 0; i < order.size() && open.size() + answered.size() < quorum; i++) {
             Address seed = order.get(next);
@@ -60,7 +56,7 @@ final class Registration {
         return ImmutableList.copyOf(open.keySet());
     }
 
-    /** Adds a page. Unexpected and duplicate pages are ignored. */
+    /// Adds a page. Unexpected and duplicate pages are ignored.
     void add(Address seed, PeerList page) {
         Request request = open.get(seed);
         if (request == null || !request.pages.add(page.page())) {
@@ -77,12 +73,12 @@ final class Registration {
         return answered.size() >= quorum;
     }
 
-    /** The seeds whose lists are complete, in the order of their answers. */
+    /// The seeds whose lists are complete, in the order of their answers.
     ImmutableList<Address> answered() {
         return ImmutableList.copyOf(answered);
     }
 
-    /** The union of the lists received. */
+    /// The union of the lists received.
     KnownPeers known() {
         return known;
     }

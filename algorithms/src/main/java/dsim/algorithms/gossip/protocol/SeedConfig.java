@@ -5,11 +5,9 @@ import dsim.codec.Transport;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * How a seed of the gossip network behaves.
- *
- * <p>Without a {@code listLimit}, N newcomers receive about N²/2 entries in all.
- */
+/// How a seed of the gossip network behaves.
+///
+/// Without a `listLimit`, N newcomers receive about N²/2 entries in all.
 public record SeedConfig(
         @Param(
                 value = "maximum entries of a peer list, random for each newcomer",

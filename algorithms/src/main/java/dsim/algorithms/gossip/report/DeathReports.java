@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Tells who has missed the replies of which peer, which seeds were told, and which seeds have removed that peer. */
+/// Tells who has missed the replies of which peer, which seeds were told, and which seeds have removed that peer.
 public record DeathReports(Deaths deaths, SeedEntries entries) implements PassiveObserver {
 
     @Override
@@ -54,7 +54,7 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
                 answer());
     }
 
-    /** A sentence for each dead peer. Many dead peers share one sentence. */
+    /// A sentence for each dead peer. Many dead peers share one sentence.
     public Answer answer() {
         Set<PeerId> dead = deaths.dead();
 
@@ -76,7 +76,7 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
         return problems.isEmpty() ? answer : answer.with(Emphasis.PROBLEM, problems);
     }
 
-    /** Whether a running seed still lists a dead peer. */
+    /// Whether a running seed still lists a dead peer.
     private boolean staysListed(PeerId peer) {
         return entries.ofRunningSeeds().values().stream().anyMatch(list -> list.containsValue(peer));
     }
@@ -112,10 +112,8 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
                 + (seeds.size() > 1 ? " remove it" : " removes it");
     }
 
-    /**
-     * A peer registers with only some seeds, and its neighbours report to their own seeds. So a seed may never learn of
-     * its death.
-     */
+    /// A peer registers with only some seeds, and its neighbours report to their own seeds. So a seed may never learn
+    /// of its death.
     private String remainingEntries(PeerId peer, List<Report> about) {
         Map<Address, Map<Address, PeerId>> lists = entries.ofRunningSeeds();
         Set<Address> listing = Maps.filterValues(lists, list -> list.containsKey(peer.address()))

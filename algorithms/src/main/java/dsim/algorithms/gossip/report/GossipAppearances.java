@@ -32,43 +32,41 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Shows the links of each peer and the list of each seed. The story has the joins, the missed replies, the reports and
- * the removals.
- */
+/// Shows the links of each peer and the list of each seed. The story has the joins, the missed replies, the reports and
+/// the removals.
 public final class GossipAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
-    /** Among more nodes there are no labels, and later joins are not told. */
+    /// Among more nodes there are no labels, and later joins are not told.
     private static final int FEW = 40;
 
-    /** The story follows only so many neighbours of a silent peer, and so many replies that each of them misses. */
+    /// The story follows only so many neighbours of a silent peer, and so many replies that each of them misses.
     private static final int TOLD_MAX = 3;
 
-    /** Earlier peers have hardly any choice of neighbours. */
+    /// Earlier peers have hardly any choice of neighbours.
     private static final int EXPLAINED_JOIN = 5;
 
-    /** The most peers that a sketch lists. */
+    /// The most peers that a sketch lists.
     static final int SKETCHED_MAX = 12;
 
     private static final ImmutableList<String> ORDINALS = ImmutableList.of("first", "second", "third");
 
     private static final class Node {
-        /** The neighbours of a peer, or the list of a seed. */
+        /// The neighbours of a peer, or the list of a seed.
         private final Set<Address> peers = new LinkedHashSet<>();
 
-        /** The liveness requests to each neighbour since its last reply. */
+        /// The liveness requests to each neighbour since its last reply.
         private final Map<String, Integer> unanswered = new LinkedHashMap<>();
 
-        /** The gossip message that the peer has forwarded last, and so certainly knows. */
+        /// The gossip message that the peer has forwarded last, and so certainly knows.
         private Optional<Object> forwarded = Optional.empty();
 
-        /** Only the first duplicate of a peer gets a step, because a run has thousands. */
+        /// Only the first duplicate of a peer gets a step, because a run has thousands.
         private boolean hasShownDuplicate;
     }
 
     private final Map<Address, Node> nodes = new HashMap<>();
 
-    /** For each silent peer, the neighbours that the story follows. */
+    /// For each silent peer, the neighbours that the story follows.
     private final Map<String, Set<String>> witnesses = new HashMap<>();
 
     private final Spread spread = new Spread(this);
@@ -94,7 +92,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
         return changed.isEmpty() ? spread.news(event.timeNanos()) : changed;
     }
 
-    /** The number of the join whose peer the sketches follow, counted from 1. */
+    /// The number of the join whose peer the sketches follow, counted from 1.
     int explainedJoin() {
         return Math.min(EXPLAINED_JOIN, nodes.size());
     }
@@ -189,7 +187,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
                 .orElse(peer);
     }
 
-    /** The step of a missed reply. Only the first neighbour of a silent peer shows its counts. */
+    /// The step of a missed reply. Only the first neighbour of a silent peer shows its counts.
     private Appearance miss(String name, Node node, String silent, int replies) {
         Appearance step = ofPeer(node)
                 .news(name + " misses the " + ORDINALS.get(replies - 1) + " reply from " + silent
@@ -216,7 +214,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
         return name + " has missed " + DeathReports.replies(replies) + " from " + silent;
     }
 
-    /** Lets the story follow a neighbour of a silent peer if there is room, and returns whether it does. */
+    /// Lets the story follow a neighbour of a silent peer if there is room, and returns whether it does.
     private boolean follows(String neighbour, String silent) {
         Set<String> followed = witnesses.computeIfAbsent(silent, _ -> new LinkedHashSet<>());
         if (followed.size() < TOLD_MAX) {
@@ -225,12 +223,12 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
         return followed.contains(neighbour);
     }
 
-    /** The present look of a peer. */
+    /// The present look of a peer.
     Appearance of(Address peer) {
         return ofPeer(Objects.requireNonNull(nodes.get(peer)));
     }
 
-    /** A hub lists only its first links. The peers at the other ends list the rest. */
+    /// A hub lists only its first links. The peers at the other ends list the rest.
     private Appearance ofPeer(Node peer) {
         return Appearance.of(nodes.size() > FEW ? "" : Numbers.counted(peer.peers.size(), "link"))
                 .links(peer.peers.stream().limit(2 * FEW).toList());

@@ -16,7 +16,7 @@ import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.document.Numbers;
 import dsim.document.WordList;
 
-/** Describes what seeds and peers report. */
+/// Describes what seeds and peers report.
 public final class GossipNarration {
     private static final int NAMED = 5;
 
@@ -24,7 +24,7 @@ public final class GossipNarration {
 
     private GossipNarration() {}
 
-    /** Adds the sentences about every gossip network. */
+    /// Adds the sentences about every gossip network.
     public static Sentences describe(Sentences sentences) {
         return sentences
                 .on(

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The neighbours and messages of a gossip peer, or the list of a seed. */
+/// The neighbours and messages of a gossip peer, or the list of a seed.
 public final class GossipResult implements NodeResult {
 
     private static final int NAMES_MAX = 10;

@@ -23,17 +23,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * The predictions of theory for a gossip network. Each statement names its conditions, or is left out if the run does
- * not meet them. The README of this package names the sources.
- *
- * @param peers number of peers
- * @param loss probability that a message is lost, independently of others; empty if it is not the same for the whole
- *     run
- * @param listLimit the most peers that a seed lists
- * @param hasRequests whether clients make peers originate messages
- * @param departures what has happened in the run
- */
+/// The predictions of theory for a gossip network. Each statement names its conditions, or is left out if the run does
+/// not meet them. The README of this package names the sources.
+///
+/// @param peers number of peers
+/// @param loss probability that a message is lost, independently of others; empty if it is not the same for the whole
+///     run
+/// @param listLimit the most peers that a seed lists
+/// @param hasRequests whether clients make peers originate messages
+/// @param departures what has happened in the run
 public record GossipTheory(
         int peers,
         PeerConfig config,
@@ -104,7 +102,7 @@ public record GossipTheory(
         return loss.equals(Optional.of(0.0));
     }
 
-    /** Valid for peers that join one after the other. Requires correct degrees at the seeds, hence no loss. */
+    /// Valid for peers that join one after the other. Requires correct degrees at the seeds, hence no loss.
     private Optional<String> overlay() {
         Attachment rule = config.attachment();
         boolean usesDegrees = rule.attach() != Rule.UNIFORM && rule.attach() != Rule.CAPPED_RANDOM;
@@ -135,7 +133,7 @@ public record GossipTheory(
                 peers, shape, hasAny(Departure.CRASH) ? ", before any crash" : ""));
     }
 
-    /** ⌊N²/4⌋, or ⌊(N − 1)²/4⌋ + 1 if n does not count the newcomer. */
+    /// ⌊N²/4⌋, or ⌊(N − 1)²/4⌋ + 1 if n does not count the newcomer.
     private long halfGraphLinks() {
         long n = peers;
         if (n < 2) {
@@ -144,7 +142,7 @@ public record GossipTheory(
         return config.attachment().attach() == Rule.TOP_HALF ? n * n / 4 : (n - 1) * (n - 1) / 4 + 1;
     }
 
-    /** The first m newcomers know fewer than m peers. */
+    /// The first m newcomers know fewer than m peers.
     private long links() {
         long m = Math.min(config.attachment().links(), peers);
         return m * peers - m * (m + 1) / 2;
@@ -184,7 +182,7 @@ public record GossipTheory(
         return condition ? Optional.of(statement) : Optional.empty();
     }
 
-    /** Infect and die on a complete graph: c copies of a message arrive per peer, on average. */
+    /// Infect and die on a complete graph: c copies of a message arrive per peer, on average.
     private String fanout(double fanout, double lost) {
         double c = fanout * (1 - lost);
         return text(
@@ -193,7 +191,7 @@ public record GossipTheory(
                 1 - extinction(fanout, lost), coverage(c), number(c), StrictMath.exp(-peers * StrictMath.exp(-c)));
     }
 
-    /** The probability that a message dies out at its first peers: the least fixed point of the branching process. */
+    /// The probability that a message dies out at its first peers: the least fixed point of the branching process.
     private static double extinction(double fanout, double lost) {
         double whole = Math.floor(fanout);
         double probability = 0;
@@ -204,7 +202,7 @@ public record GossipTheory(
         return probability;
     }
 
-    /** The greatest solution of x = 1 − e^(−cx). */
+    /// The greatest solution of x = 1 − e^(−cx).
     private static double coverage(double c) {
         double x = 1;
         for (int i = 0; i < ITERATIONS; i++) {
@@ -233,7 +231,7 @@ public record GossipTheory(
                 number(100 * lost), requestsToFalseDeath(lost)));
     }
 
-    /** (1 − q^k)/((1 − q) q^k) for k misses, q = 1 − (1 − p)² being the probability that request or reply is lost. */
+    /// (1 − q^k)/((1 − q) q^k) for k misses, q = 1 − (1 − p)² being the probability that request or reply is lost.
     private double requestsToFalseDeath(double lost) {
         double miss = 1 - (1 - lost) * (1 - lost);
         double all = StrictMath.pow(miss, config.detection().misses());

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Adds the {@link JoinWorking} of one peer to {@link GossipAppearances}. */
+/// Adds the [JoinWorking] of one peer to [GossipAppearances].
 public final class JoinAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private final GossipAppearances overlay;
 
-    /** The peers whose join may still be explained. */
+    /// The peers whose join may still be explained.
     private final Map<Address, JoinWorking> candidates = new HashMap<>();
 
     private int joinsToSkip;

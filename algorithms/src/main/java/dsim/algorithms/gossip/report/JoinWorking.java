@@ -23,16 +23,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Shows how one peer has chosen its neighbours: the seeds' lists, the peers by degree, and the result of the rule. */
+/// Shows how one peer has chosen its neighbours: the seeds' lists, the peers by degree, and the result of the rule.
 final class JoinWorking implements MessageSink {
 
     private final String name;
     private final LabPeer.Config config;
 
-    /** The lists that the peer has used, by their seeds. */
+    /// The lists that the peer has used, by their seeds.
     private final Map<Address, List<Address>> lists = new LinkedHashMap<>();
 
-    /** The highest degree that these lists report for each peer. */
+    /// The highest degree that these lists report for each peer.
     private final Map<Address, Integer> degrees = new LinkedHashMap<>();
 
     private final Set<String> chosen = new HashSet<>();
@@ -44,7 +44,7 @@ final class JoinWorking implements MessageSink {
         this.config = config;
     }
 
-    /** Takes the peer's own events, until it has joined. */
+    /// Takes the peer's own events, until it has joined.
     @Override
     public void on(TraceEvent event) {
         boolean hasQuorum = lists.size() >= config.bootstrap().quorum();

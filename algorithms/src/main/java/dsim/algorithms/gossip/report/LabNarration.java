@@ -11,10 +11,7 @@ import dsim.algorithms.gossip.protocol.lab.LabObservation.SeedUnreachable;
 import dsim.document.Numbers;
 import java.util.stream.Collectors;
 
-/**
- * Describes what seeds and peers of the assignment do: the lines that it wants in {@code outputfile.txt}, and some
- * more.
- */
+/// Describes what seeds and peers of the assignment do: the lines that it wants in `outputfile.txt`, and some more.
 public final class LabNarration {
     public static final Sentences SENTENCES = GossipNarration.describe(new Sentences())
             .on(

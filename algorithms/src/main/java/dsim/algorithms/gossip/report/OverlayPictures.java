@@ -13,11 +13,11 @@ import dsim.reports.stats.Tally;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** Draws an overlay and its degrees. */
+/// Draws an overlay and its degrees.
 public final class OverlayPictures {
     private OverlayPictures() {}
 
-    /** The drawing of the overlay, and the chart of its degrees if it has links. */
+    /// The drawing of the overlay, and the chart of its degrees if it has links.
     public static ImmutableList<Section> of(OverlayGraph overlay) {
         GraphDiagram drawing = new GraphDiagram("The overlay at the end", overlay.nodes());
         Tally tally = overlay.tally();

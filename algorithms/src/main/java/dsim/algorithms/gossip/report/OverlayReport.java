@@ -21,10 +21,8 @@ import dsim.document.WordList;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The statistics and pictures of a gossip run: the overlay, its degrees, and the coverage over time. The aggregates
- * receive the events.
- */
+/// The statistics and pictures of a gossip run: the overlay, its degrees, and the coverage over time. The aggregates
+/// receive the events.
 public record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures, Deaths deaths)
         implements PassiveObserver {
 
@@ -48,12 +46,12 @@ public record OverlayReport(Overlay overlay, Deliveries deliveries, Failures fai
         return sections.build();
     }
 
-    /** Staggered joins always cost a few messages, so up to a tenth is a detail. */
+    /// Staggered joins always cost a few messages, so up to a tenth is a detail.
     private boolean doLatecomersMatter() {
         return deliveries.latecomers().stream().anyMatch(late -> 10 * late.missed() > deliveries.originated());
     }
 
-    /** Names the peers that need not get the earlier messages. */
+    /// Names the peers that need not get the earlier messages.
     private Answer latecomers() {
         List<Deliveries.Latecomer> late = deliveries.latecomers();
         if (late.isEmpty()) {

@@ -14,14 +14,12 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Warns if the peers of a process have stood still for so long that their neighbours have probably declared them dead.
- * The lab has no rejoining, so nobody sends to these peers any more.
- *
- * <p>A peer that has joined checks its neighbours in every liveness period, so a longer gap between its events means a
- * pause. While a laptop sleeps, the clock of the events may stop too. That pause shows only in the time of day, which
- * the liveness requests contain.
- */
+/// Warns if the peers of a process have stood still for so long that their neighbours have probably declared them dead.
+/// The lab has no rejoining, so nobody sends to these peers any more.
+///
+/// A peer that has joined checks its neighbours in every liveness period, so a longer gap between its events means a
+/// pause. While a laptop sleeps, the clock of the events may stop too. That pause shows only in the time of day, which
+/// the liveness requests contain.
 public final class PeerSleep implements LocalWarning {
 
     private final FailureDetection detection;
@@ -29,7 +27,7 @@ public final class PeerSleep implements LocalWarning {
     private final Set<Address> neighbours = new HashSet<>();
     private long lastEventNanos;
 
-    /** By how much the time of day was ahead of the events' clock, at the last liveness request. */
+    /// By how much the time of day was ahead of the events' clock, at the last liveness request.
     private Optional<Duration> timeOfDayLead = Optional.empty();
 
     private Optional<String> warning = Optional.empty();
@@ -77,7 +75,7 @@ public final class PeerSleep implements LocalWarning {
         }
     }
 
-    /** The peers of one process stand still together, so they do not declare each other dead. */
+    /// The peers of one process stand still together, so they do not declare each other dead.
     private boolean hasRemoteNeighbour() {
         return !joined.containsAll(neighbours);
     }

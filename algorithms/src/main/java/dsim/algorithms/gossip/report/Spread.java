@@ -17,20 +17,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Follows the next message of one peer, and sketches its way when no copy is under way. Further copies may still wait
- * at a peer.
- */
+/// Follows the next message of one peer, and sketches its way when no copy is under way. Further copies may still wait
+/// at a peer.
 final class Spread {
 
     private final GossipAppearances overlay;
 
-    /** The peers that the message has reached, each with the sender of its first copy. */
+    /// The peers that the message has reached, each with the sender of its first copy.
     private final Map<String, String> senders = new LinkedHashMap<>();
 
     private final Multiset<String> duplicates = HashMultiset.create();
 
-    /** The messages that have appeared so far. A peer that sends a new message is its origin. */
+    /// The messages that have appeared so far. A peer that sends a new message is its origin.
     private final Set<Object> known = new HashSet<>();
 
     private Optional<Address> followed = Optional.empty();
@@ -39,7 +37,7 @@ final class Spread {
     private boolean isAnnounced;
     private boolean isSketched;
 
-    /** When the latest peer got its first copy. It may still forward the message at that instant. */
+    /// When the latest peer got its first copy. It may still forward the message at that instant.
     private long forwardingNanos;
 
     Spread(GossipAppearances overlay) {
@@ -63,7 +61,7 @@ final class Spread {
         }
     }
 
-    /** The origin's new look, if the spreading has begun or come to rest since the last call. */
+    /// The origin's new look, if the spreading has begun or come to rest since the last call.
     ImmutableMap<Address, Appearance> news(long nanos) {
         if (isSketched || message.isEmpty()) {
             return ImmutableMap.of();

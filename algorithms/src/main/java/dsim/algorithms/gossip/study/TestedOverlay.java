@@ -9,18 +9,14 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/**
- * One overlay with its discrete fit, and with the test of that fit unless the tail is too short.
- *
- * @param isExponential whether an exponential law fits the degrees reliably better than a power law
- */
+/// One overlay with its discrete fit, and with the test of that fit unless the tail is too short.
+///
+/// @param isExponential whether an exponential law fits the degrees reliably better than a power law
 record TestedOverlay(Tally degrees, PowerLawStudy study, boolean isExponential) {
 
-    /**
-     * The tail alone is mostly too short to show an exponential law, so this compares all degrees. But a single peer
-     * with fewer links than the others spoils that fit of the power law. So the result must also hold from the most
-     * frequent degree up.
-     */
+    /// The tail alone is mostly too short to show an exponential law, so this compares all degrees. But a single peer
+    /// with fewer links than the others spoils that fit of the power law. So the result must also hold from the most
+    /// frequent degree up.
     static TestedOverlay of(Tally degrees, PowerLawStudy study) {
         return new TestedOverlay(
                 degrees, study, study.whole().exponential().favoursAlternative() && isExponentialFromMode(degrees));
@@ -38,7 +34,7 @@ record TestedOverlay(Tally degrees, PowerLawStudy study, boolean isExponential) 
                 .favoursAlternative();
     }
 
-    /** Empty if the test was skipped, or if the tail is too short for the test to mean anything. */
+    /// Empty if the test was skipped, or if the tail is too short for the test to mean anything.
     Optional<Bootstrap> test() {
         return study.finding() == PowerLawStudy.Finding.NOT_ENOUGH_DATA ? Optional.empty() : study.bootstrap();
     }

@@ -3,13 +3,11 @@ package dsim.algorithms.gossip.wire;
 import com.google.common.collect.ImmutableSet;
 import java.util.Optional;
 
-/**
- * The texts of published programs, a table for each family of programs. Every node reads all dialects and answers in
- * the dialect of the request; {@link MessageTemplates} describes the tables.
- */
+/// The texts of published programs, a table for each family of programs. Every node reads all dialects and answers in
+/// the dialect of the request; [MessageTemplates] describes the tables.
 public enum Dialect {
 
-    /** The texts of the handout, as most programs have them. */
+    /// The texts of the handout, as most programs have them.
     HANDOUT(ImmutableSet.of(Habit.LISTS_ASKER), Optional.empty(), """
             DeadNode         Dead Node:<ip>:<port>:<time>:<own-ip>
             DeadNode         Dead Node:<ip>:<port>:<rest>
@@ -31,7 +29,7 @@ public enum Dialect {
             Gossip           <time>:<ip>: Message <number> <rest>
             """),
 
-    /** Peers report each new link, and lists contain the number of links. */
+    /// Peers report each new link, and lists contain the number of links.
     DEGREES(ImmutableSet.of(Habit.LISTS_ASKER), Optional.of(HANDOUT), """
             DeadNode         Dead Node:<ip>:<port>:<time>:<own-ip>:<own-port>
             NewLink          INCREMENT:<ip>:<port>
@@ -43,7 +41,7 @@ public enum Dialect {
             separator        ;
             """),
 
-    /** A liveness request is answered over a new connection. Seeds announce each new peer to all others. */
+    /// A liveness request is answered over a new connection. Seeds announce each new peer to all others.
     PING(ImmutableSet.of(Habit.LISTS_ASKER, Habit.REPLIES_APART), Optional.of(HANDOUT), """
             NewPeer          (SEED)ADDED NEW NODE TO NETWORK:<own-port>:<ip>:<port>
             Connect          -
@@ -54,7 +52,7 @@ public enum Dialect {
             separator        \\n
             """),
 
-    /** JSON between peers and seeds; between peers the texts of the handout, on connections that are kept. */
+    /// JSON between peers and seeds; between peers the texts of the handout, on connections that are kept.
     JSON(ImmutableSet.of(Habit.KEEPS_CONNECTIONS), Optional.of(HANDOUT), """
             DeadNode         {"type": "remove_peers", "host": "<ip>", "port": <port>}
             Connect          -
@@ -65,7 +63,7 @@ public enum Dialect {
             Gossip           <time>:<ip>:<number>
             """),
 
-    /** JSON after its length in four bytes, on connections that are kept. Lists contain degrees, and seeds vote. */
+    /// JSON after its length in four bytes, on connections that are kept. Lists contain degrees, and seeds vote.
     FRAMED_JSON(
             ImmutableSet.of(Habit.LISTS_ASKER, Habit.KEEPS_CONNECTIONS, Habit.SENDS_LENGTHS), Optional.empty(), """
             Register         {"type": "REGISTER_REQUEST", "ip": "<ip>", "port": <port>}
@@ -88,15 +86,15 @@ public enum Dialect {
             ConfirmedDeath   {"type": "DEAD_CONFIRMED", "dead_ip": "<ip>", "dead_port": <port>}
             """);
 
-    /** The ways in which programs differ, apart from the wording of their messages. */
+    /// The ways in which programs differ, apart from the wording of their messages.
     public enum Habit {
-        /** A seed's list contains the peer that asks for it, as the last entry. */
+        /// A seed's list contains the peer that asks for it, as the last entry.
         LISTS_ASKER,
-        /** Peers keep their connections; the others use a new one for each message. */
+        /// Peers keep their connections; the others use a new one for each message.
         KEEPS_CONNECTIONS,
-        /** The length of a message precedes it. */
+        /// The length of a message precedes it.
         SENDS_LENGTHS,
-        /** Liveness replies have a connection of their own. */
+        /// Liveness replies have a connection of their own.
         REPLIES_APART
     }
 

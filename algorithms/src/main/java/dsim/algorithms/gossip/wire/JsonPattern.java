@@ -16,16 +16,16 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the fields of a {@link Template} of JSON. Keys may have any order, and further keys and items are ignored. */
+/// Reads the fields of a [Template] of JSON. Keys may have any order, and further keys and items are ignored.
 final class JsonPattern {
 
-    /** A field that stands for a number, a truth value or a list. */
+    /// A field that stands for a number, a truth value or a list.
     private static final Pattern UNQUOTED = Pattern.compile(" (?:(<[a-z-]+>)|\\[(<peers>)])");
 
-    /** Fields that may have any text. */
+    /// Fields that may have any text.
     private static final ImmutableSet<String> FREE = ImmutableSet.of("<content>", "<hash>", "<request>", "<time>");
 
-    /** A part of the pattern: tells whether a value has its form, and collects the fields. */
+    /// A part of the pattern: tells whether a value has its form, and collects the fields.
     private interface Part {
         boolean matches(@Nullable Object value, Map<String, String> fields);
     }
@@ -41,7 +41,7 @@ final class JsonPattern {
         return '"' + field.group(field.group(1) == null ? 2 : 1) + '"';
     }
 
-    /** The fields in parsed JSON; empty if it has another form. */
+    /// The fields in parsed JSON; empty if it has another form.
     Optional<ImmutableMap<String, String>> read(@Nullable Object json) {
         Map<String, String> fields = new LinkedHashMap<>();
         return root.matches(json, fields) ? Optional.of(ImmutableMap.copyOf(fields)) : Optional.empty();
@@ -80,7 +80,7 @@ final class JsonPattern {
         return value instanceof JsonArray ? Optional.of(JsonWriter.string(value)) : Optional.empty();
     }
 
-    /** Half of a surrogate pair is no text: it has no UTF-8, and so no hash. */
+    /// Half of a surrogate pair is no text: it has no UTF-8, and so no hash.
     private static Optional<String> scalar(@Nullable Object value) {
         return value == null || value instanceof JsonObject || value instanceof JsonArray
                 ? Optional.empty()

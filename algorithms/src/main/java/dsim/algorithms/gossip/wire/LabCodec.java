@@ -24,26 +24,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Encodes and decodes the texts of one connection. Most programs send no end mark and rely on reading one message at a
- * time. So the text that has arrived is a message, or several if it contains the beginnings of others; a text that is
- * no message waits for the rest.
- *
- * <p>A JSON message may be up to 1 MiB long and nested 200 levels deep. When a peer of the dialect {@code json}
- * connects to dsim, it does not say at which port it listens. So dsim cannot report the death of that peer.
- */
+/// Encodes and decodes the texts of one connection. Most programs send no end mark and rely on reading one message at a
+/// time. So the text that has arrived is a message, or several if it contains the beginnings of others; a text that is
+/// no message waits for the rest.
+///
+/// A JSON message may be up to 1 MiB long and nested 200 levels deep. When a peer of the dialect `json` connects to
+/// dsim, it does not say at which port it listens. So dsim cannot report the death of that peer.
 public final class LabCodec implements Codec<LabMessage> {
 
-    /** Published programs read this many bytes at a time. A longer text may be incomplete. */
+    /// Published programs read this many bytes at a time. A longer text may be incomplete.
     private static final int READ_BYTES = 1024;
 
     private static final int LENGTH_MAX = 1 << 20;
 
-    /** The beginning of a message, if it does not follow a colon or a quotation mark. */
+    /// The beginning of a message, if it does not follow a colon or a quotation mark.
     private static final Pattern BEGINNING = Pattern.compile("(?<![:\"])(?:1[0-9]{9}(?:\\.[0-9]+)?:|\\[20[0-9]{2}-"
             + "|Dead Node:|Liveness Re|New Connect|\\((?:PEER|SEED)\\)|INCREMENT:|\\{\\s*\"type\")");
 
-    /** End marks of some programs. */
+    /// End marks of some programs.
     private static final CharMatcher SEPARATORS = CharMatcher.anyOf(" \t\n\013\f\r~\0");
 
     private static final Pattern JSON_BEGINNING = Pattern.compile("\\{\\s*+(?:\"|\\z)");
@@ -54,17 +52,15 @@ public final class LabCodec implements Codec<LabMessage> {
     private Optional<Boolean> hasLengths = Optional.empty();
     private boolean isListExpected;
 
-    /** A codec for a new connection, which tries {@code dialect} first. */
+    /// A codec for a new connection, which tries `dialect` first.
     public LabCodec(Dialect dialect, Address self) {
         this(dialect, self, false);
     }
 
-    /**
-     * A codec for a new connection of a seed.
-     *
-     * @param readsReporter whether a report of a death is first read in {@link Dialect#DEGREES}. The other dialects
-     *     accept the same text, but ignore the port that identifies the reporter.
-     */
+    /// A codec for a new connection of a seed.
+    ///
+    /// @param readsReporter whether a report of a death is first read in [Dialect#DEGREES]. The other dialects accept
+    ///     the same text, but ignore the port that identifies the reporter.
     public LabCodec(Dialect dialect, Address self, boolean readsReporter) {
         this.readsReporter = readsReporter;
         this.dialect = dialect;
@@ -160,7 +156,7 @@ public final class LabCodec implements Codec<LabMessage> {
         return Optional.of(decoded(known.orElseGet(() -> unknown(message))));
     }
 
-    /** Whether a list has arrived completely. Most seeds put the peer that asks last. */
+    /// Whether a list has arrived completely. Most seeds put the peer that asks last.
     private boolean isWhole(String list) {
         return list.length() <= READ_BYTES || list.endsWith(":" + self.port() + ",") || list.endsWith("}");
     }
@@ -174,7 +170,7 @@ public final class LabCodec implements Codec<LabMessage> {
         return text.flip().toString();
     }
 
-    /** The list in a text. Without JSON around it, a list is recognized only as the answer to a registration. */
+    /// The list in a text. Without JSON around it, a list is recognized only as the answer to a registration.
     private Optional<LabMessage> readList(String text) {
         Optional<PeerList> list = isListExpected || text.startsWith("{")
                 ? dialects()
@@ -198,14 +194,14 @@ public final class LabCodec implements Codec<LabMessage> {
         return new Unknown(new Form(dialect, ""), text);
     }
 
-    /** The dialects that a text on this connection can have, the most likely one first. */
+    /// The dialects that a text on this connection can have, the most likely one first.
     private Stream<Dialect> dialects() {
         Stream<Dialect> others = Arrays.stream(Dialect.values()).filter(each -> each != dialect);
         return Stream.concat(Stream.of(dialect), others)
                 .filter(each -> each.has(Habit.SENDS_LENGTHS) == hasLengths.orElse(false));
     }
 
-    /** A node that introduces itself on a connection that is kept can be reached over it. */
+    /// A node that introduces itself on a connection that is kept can be reached over it.
     private static Decoded<LabMessage> decoded(LabMessage message) {
         boolean isIntroduction = (message instanceof Connect || message instanceof SeedHello)
                 && message.form().dialect().has(Habit.KEEPS_CONNECTIONS)

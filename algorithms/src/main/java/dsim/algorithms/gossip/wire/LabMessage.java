@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Messages of the assignment, independent of their texts. {@code peer} is the peer that a message is about,
- * {@code sender} the one that sends it, as far as the text contains them.
- */
+/// Messages of the assignment, independent of their texts. `peer` is the peer that a message is about, `sender` the one
+/// that sends it, as far as the text contains them.
 public sealed interface LabMessage extends Bookkeeping {
 
     @Override
@@ -26,21 +24,21 @@ public sealed interface LabMessage extends Bookkeeping {
         return List.of("form", "hasDegrees");
     }
 
-    /** The host of addresses that a text does not contain. */
+    /// The host of addresses that a text does not contain.
     String UNKNOWN_HOST = "0.0.0.0";
 
-    /** An address that a text does not contain. */
+    /// An address that a text does not contain.
     Address UNKNOWN = Address.of(UNKNOWN_HOST, 0);
 
-    /** How a message is written. */
+    /// How a message is written.
     Form form();
 
-    /** The peer that the message is about. */
+    /// The peer that the message is about.
     default Address peer() {
         return UNKNOWN;
     }
 
-    /** Where {@link #peer} can be reached: many programs state no IP address, or the loopback address. */
+    /// Where [#peer] can be reached: many programs state no IP address, or the loopback address.
     default Address reachablePeer(Address from) {
         String host = peer().host();
         boolean isStated = !host.equals(UNKNOWN_HOST) && !host.startsWith("127.") && !host.equals("localhost");
@@ -49,35 +47,33 @@ public sealed interface LabMessage extends Bookkeeping {
         return isStated || isSimulated ? peer() : Address.of(from.host(), peer().port());
     }
 
-    /** The node that sends it. */
+    /// The node that sends it.
     default Address sender() {
         return UNKNOWN;
     }
 
-    /** The request on which the seeds vote. */
+    /// The request on which the seeds vote.
     default String request() {
         return "";
     }
 
-    /** The time stamp of the message, as written. */
+    /// The time stamp of the message, as written.
     default String time() {
         return "";
     }
 
-    /**
-     * How a message is written.
-     *
-     * @param flaw irregularity of its encoding; empty if there is none
-     */
+    /// How a message is written.
+    ///
+    /// @param flaw irregularity of its encoding; empty if there is none
     record Form(Dialect dialect, String flaw) {
 
-        /** How the answer is written. */
+        /// How the answer is written.
         public Form reply() {
             return new Form(dialect, "");
         }
     }
 
-    /** Asks a seed to list a peer, and for its list. */
+    /// Asks a seed to list a peer, and for its list.
     record Register(Form form, Address peer) implements LabMessage, QuotedRequest {
 
         @Override
@@ -86,14 +82,12 @@ public sealed interface LabMessage extends Bookkeeping {
         }
     }
 
-    /**
-     * The list of a seed.
-     *
-     * @param hasDegrees whether the text contains degrees
-     */
+    /// The list of a seed.
+    ///
+    /// @param hasDegrees whether the text contains degrees
     record PeerList(Form form, ImmutableList<PeerEntry> peers, boolean hasDegrees) implements LabMessage, Captioned {
 
-        /** Names only the peers, because the dialect decides whether their degrees are sent. */
+        /// Names only the peers, because the dialect decides whether their degrees are sent.
         @Override
         public String caption() {
             return peers.stream()
@@ -102,10 +96,10 @@ public sealed interface LabMessage extends Bookkeeping {
         }
     }
 
-    /** A seed informs its peers of a new one. */
+    /// A seed informs its peers of a new one.
     record NewPeer(Form form, Address peer, Address sender) implements LabMessage {}
 
-    /** Reports a new link of a peer to a seed. */
+    /// Reports a new link of a peer to a seed.
     record NewLink(Form form, Address peer) implements LabMessage {}
 
     record LinkCounted(Form form, int degree) implements LabMessage {}
@@ -114,15 +108,13 @@ public sealed interface LabMessage extends Bookkeeping {
 
     record Accept(Form form) implements LabMessage {}
 
-    /**
-     * A gossip message. Peers forward its text unchanged, and recognize the message by its text.
-     *
-     * @param peer the origin
-     * @param number as counted by the origin
-     */
+    /// A gossip message. Peers forward its text unchanged, and recognize the message by its text.
+    ///
+    /// @param peer the origin
+    /// @param number as counted by the origin
     record Gossip(Form form, String text, Address peer, int number) implements LabMessage, GossipCopy {
 
-        /** The text already contains the peer and the number. */
+        /// The text already contains the peer and the number.
         @Override
         public List<String> bookkeepingFields() {
             return List.of("form", "peer", "number");
@@ -136,12 +128,10 @@ public sealed interface LabMessage extends Bookkeeping {
 
     record LivenessRequest(Form form, String time, Address peer) implements LabMessage, Liveness.Request {}
 
-    /**
-     * Answers a {@link LivenessRequest}.
-     *
-     * @param time the time in the request
-     * @param asker host of the peer that asked
-     */
+    /// Answers a [LivenessRequest].
+    ///
+    /// @param time the time in the request
+    /// @param asker host of the peer that asked
     record LivenessReply(Form form, String time, String asker, Address peer) implements LabMessage, Liveness.Reply {
         @Override
         public Optional<Address> author() {
@@ -149,7 +139,7 @@ public sealed interface LabMessage extends Bookkeeping {
         }
     }
 
-    /** Reports a dead peer to a seed. */
+    /// Reports a dead peer to a seed.
     record DeadNode(Form form, Address peer, String time, Address sender) implements LabMessage, Liveness.Report {
         @Override
         public Optional<Address> author() {
@@ -157,34 +147,32 @@ public sealed interface LabMessage extends Bookkeeping {
         }
     }
 
-    /** Asks a neighbour whether it is still connected to a peer that seems to be dead. */
+    /// Asks a neighbour whether it is still connected to a peer that seems to be dead.
     record Suspicion(Form form, Address peer, Address sender) implements LabMessage {}
 
     record Opinion(Form form, Address peer, boolean isAlive, Address sender) implements LabMessage {}
 
-    /** A seed introduces itself to another one. */
+    /// A seed introduces itself to another one.
     record SeedHello(Form form, Address peer) implements LabMessage {}
 
-    /** A seed proposes to the others to list a peer. */
+    /// A seed proposes to the others to list a peer.
     record ProposedPeer(Form form, String request, Address peer, Address sender) implements LabMessage {}
 
-    /** A seed proposes to the others to remove a dead peer. */
+    /// A seed proposes to the others to remove a dead peer.
     record ProposedDeath(Form form, String request, Address peer, Address sender) implements LabMessage {}
 
-    /** More than half of the seeds agree that a peer is dead. */
+    /// More than half of the seeds agree that a peer is dead.
     record ConfirmedDeath(Form form, Address peer) implements LabMessage {}
 
     record PeerVote(Form form, String request, Address sender) implements LabMessage {}
 
     record DeathVote(Form form, String request, Address peer, Address sender) implements LabMessage {}
 
-    /**
-     * A peer states its degree, and waits for an answer or the end of the connection. The seed has already counted each
-     * link.
-     */
+    /// A peer states its degree, and waits for an answer or the end of the connection. The seed has already counted
+    /// each link.
     record Notice(Form form, String text) implements LabMessage {}
 
-    /** A text that is no message in any dialect. */
+    /// A text that is no message in any dialect.
     record Unknown(Form form, String text) implements LabMessage, MaybeForeign {
         @Override
         public Optional<ByteString> foreignBytes() {
@@ -192,6 +180,6 @@ public sealed interface LabMessage extends Bookkeeping {
         }
     }
 
-    /** A client's request to originate a gossip message. It is not transmitted. */
+    /// A client's request to originate a gossip message. It is not transmitted.
     record Say(Form form) implements LabMessage {}
 }

@@ -8,11 +8,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Dates with an optional time of day and offset: {@code 2031-03-04T09:00:00.1+01:00}, {@code 20310304 09:00}, {@code 4
- * March 2031}, {@code 04.03.2031}. Without an offset the time is UTC. {@link SlashDates} decides what
- * {@code 03/04/2031} means.
- */
+/// Dates with an optional time of day and offset: `2031-03-04T09:00:00.1+01:00`, `20310304 09:00`, `4 March 2031`,
+/// `04.03.2031`. Without an offset the time is UTC. [SlashDates] decides what `03/04/2031` means.
 final class CalendarTime {
 
     private static final Pattern YEAR_FIRST = Pattern.compile(
@@ -30,7 +27,7 @@ final class CalendarTime {
         return micros(cell).isPresent();
     }
 
-    /** The microseconds since 1970; empty if the cell is no such time. */
+    /// The microseconds since 1970; empty if the cell is no such time.
     static Optional<Long> micros(String cell) {
         Matcher yearFirst = YEAR_FIRST.matcher(cell);
         Matcher dayFirst = DAY_FIRST.matcher(cell);

@@ -17,14 +17,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Reads a table with a column for each currency or pair. If each row begins with a currency too, as in a matrix of
- * cross rates, a cell is the price of the row's currency in the column's currency. A central bank's table has its own
- * currency in every row.
- */
+/// Reads a table with a column for each currency or pair. If each row begins with a currency too, as in a matrix of
+/// cross rates, a cell is the price of the row's currency in the column's currency. A central bank's table has its own
+/// currency in every row.
 final class CurrencyColumns {
 
-    /** A column with the price of some units in the bank's own currency, such as {@code 100 JPY}. */
+    /// A column with the price of some units in the bank's own currency, such as `100 JPY`.
     private static final Pattern UNITS = Pattern.compile("(10{0,6}) ?([A-Z]{3})");
 
     private static final Pattern NO_CURRENCY = Pattern.compile(
@@ -35,7 +33,7 @@ final class CurrencyColumns {
     private final DelimitedTable table;
     private final List<Integer> prices;
 
-    /** The column with the currency of each row. */
+    /// The column with the currency of each row.
     private final Optional<Integer> bases;
 
     private final Set<String> rowNames;
@@ -59,7 +57,7 @@ final class CurrencyColumns {
         cells = new QuoteCells(table, time, prices);
     }
 
-    /** Reads a table; empty if it has another shape. */
+    /// Reads a table; empty if it has another shape.
     static Optional<QuoteTable> read(String text) {
         DelimitedTable table = DelimitedTable.read(text, KIND, new TableOptions(true, Optional.empty()));
         RateSquare.refuseUnnamedRows(table);
@@ -80,7 +78,7 @@ final class CurrencyColumns {
                 : Optional.empty();
     }
 
-    /** The currencies with which the rows of a matrix begin. */
+    /// The currencies with which the rows of a matrix begin.
     private static Set<String> rowNames(DelimitedTable table) {
         Set<String> names = new HashSet<>();
         for (TableRow row : table.raggedRows()) {
@@ -91,7 +89,7 @@ final class CurrencyColumns {
         return names;
     }
 
-    /** The Bank of Canada calls its columns {@code FXUSDCAD}. Yahoo Finance writes {@code JPY=X} for USD/JPY. */
+    /// The Bank of Canada calls its columns `FXUSDCAD`. Yahoo Finance writes `JPY=X` for USD/JPY.
     private static String name(DelimitedTable table, int column) {
         String name = table.name(column);
         if (name.matches("[A-Z]{3}=X")) {
@@ -100,7 +98,7 @@ final class CurrencyColumns {
         return name.startsWith("FX") && CurrencyNames.isPair(name.substring(2)) ? name.substring(2) : name;
     }
 
-    /** In a header, only a slash tells a pair of long codes from a name such as {@code BID_SIZE}. */
+    /// In a header, only a slash tells a pair of long codes from a name such as `BID_SIZE`.
     private static boolean isPair(String name) {
         return CurrencyNames.isPair(name) || (name.contains("/") && CurrencyNames.isAnyPair(name));
     }
@@ -112,10 +110,8 @@ final class CurrencyColumns {
                 && !NO_CURRENCY.matcher(name).matches();
     }
 
-    /**
-     * The currency whose price is always 1, or the euro in a table that begins as the tables of the European Central
-     * Bank do.
-     */
+    /// The currency whose price is always 1, or the euro in a table that begins as the tables of the European Central
+    /// Bank do.
     private Currency home() {
         List<String> names = prices.stream().map(table::name).toList();
         return prices.stream()

@@ -14,28 +14,26 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Recognizes currencies and pairs in the cells of a table. Three capitals are a strong sign of a currency. An
- * exchange's codes, such as {@code USDT}, {@code 1INCH} or {@code ANETx}, look like other words, so readers accept them
- * only where they expect a currency.
- */
+/// Recognizes currencies and pairs in the cells of a table. Three capitals are a strong sign of a currency. An
+/// exchange's codes, such as `USDT`, `1INCH` or `ANETx`, look like other words, so readers accept them only where they
+/// expect a currency.
 final class CurrencyNames {
 
     private static final Pattern CODE = Pattern.compile("[A-Z]{3}");
     private static final Pattern PAIR = Pattern.compile("([A-Z]{3})[-/_.:]?([A-Z]{3})(=X)?");
     private static final Pattern SEPARATED = Pattern.compile("([^-/_:]+)[-/_:]([^-/_:]+)");
 
-    /** Other small letters are refused, because GBp and GBx, for example, mean pence. */
+    /// Other small letters are refused, because GBp and GBx, for example, mean pence.
     private static final Pattern CAPITALS = Pattern.compile("(?!GBx)[0-9]*[^-a-z0-9._][^-a-z_]*x?");
 
     private CurrencyNames() {}
 
-    /** Whether a cell consists of three capitals. */
+    /// Whether a cell consists of three capitals.
     static boolean isCode(String cell) {
         return CODE.matcher(cell).matches();
     }
 
-    /** Whether a cell is a pair such as {@code EUR/USD}, {@code EUR-USD} or {@code EURUSD}. */
+    /// Whether a cell is a pair such as `EUR/USD`, `EUR-USD` or `EURUSD`.
     static boolean isPair(String cell) {
         return PAIR.matcher(cell).matches();
     }
@@ -52,10 +50,8 @@ final class CurrencyNames {
         return split(cell).isPresent();
     }
 
-    /**
-     * The two currencies of a pair. Codes that do not have three letters need a separator, and {@code N/A} is too short
-     * for a pair.
-     */
+    /// The two currencies of a pair. Codes that do not have three letters need a separator, and `N/A` is too short for
+    /// a pair.
     static Optional<List<Currency>> split(String cell) {
         Matcher parts = (isPair(cell) ? PAIR : SEPARATED).matcher(cell);
         return cell.length() > 4 && parts.matches() && isAnyCode(parts.group(1)) && isAnyCode(parts.group(2))
@@ -63,10 +59,8 @@ final class CurrencyNames {
                 : Optional.empty();
     }
 
-    /**
-     * A clause for the summary that names the first two codes which differ only in final dots or in the width of their
-     * letters; empty if there are none.
-     */
+    /// A clause for the summary that names the first two codes which differ only in final dots or in the width of their
+    /// letters; empty if there are none.
     static String lookAlikes(List<Quote> quotes) {
         Set<Currency> currencies = new LinkedHashSet<>();
         quotes.forEach(quote -> Collections.addAll(currencies, quote.base(), quote.in()));

@@ -6,7 +6,7 @@ import dsim.reports.table.TableException;
 import dsim.reports.table.TableRow;
 import java.util.List;
 
-/** Refuses a table of rates whose quotes would be wrong if a column has another meaning than dsim assumes. */
+/// Refuses a table of rates whose quotes would be wrong if a column has another meaning than dsim assumes.
 final class DoubtfulColumns {
 
     private static final String COSTS =
@@ -14,12 +14,10 @@ final class DoubtfulColumns {
 
     private DoubtfulColumns() {}
 
-    /**
-     * Refuses a column that changes what an exchange pays. It may be a share, a percentage or an amount, so it cannot
-     * be applied.
-     *
-     * @param hasBothSides whether the prices are bids and asks, which include the spread
-     */
+    /// Refuses a column that changes what an exchange pays. It may be a share, a percentage or an amount, so it cannot
+    /// be applied.
+    ///
+    /// @param hasBothSides whether the prices are bids and asks, which include the spread
     static void refuseCosts(DelimitedTable table, List<Integer> used, boolean hasBothSides) {
         for (int column : table.columnsNamed(COSTS + (hasBothSides ? "" : "|.*spread.*"))) {
             for (TableRow row : used.contains(column) ? List.<TableRow>of() : table.rows()) {
@@ -35,11 +33,9 @@ final class DoubtfulColumns {
         }
     }
 
-    /**
-     * Refuses a column of times whose numbers may be dates, or may count from the beginning of each row's day.
-     *
-     * @param time a column that would be read as numbers
-     */
+    /// Refuses a column of times whose numbers may be dates, or may count from the beginning of each row's day.
+    ///
+    /// @param time a column that would be read as numbers
     static void refuseTimes(DelimitedTable table, int time, boolean hasUnit, List<Integer> dates) {
         List<TableRow> rows = table.sample();
         if (rows.isEmpty() || rows.stream().allMatch(row -> QuoteCells.isUnixTime(row.cell(time)))) {

@@ -13,23 +13,21 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 
-/**
- * The columns that together give the price of a row.
- *
- * <p>In a table without a header, dsim takes the last two columns as bid and ask if the ask would be at most 5 % above
- * the bid.
- *
- * @param prices the column of the price, or the two columns of bid and ask
- * @param units the column that says how many units of the base have that price
- * @param sizes the two columns with the amounts on offer at the bid and at the ask, or none
- */
+/// The columns that together give the price of a row.
+///
+/// In a table without a header, dsim takes the last two columns as bid and ask if the ask would be at most 5 % above
+/// the bid.
+///
+/// @param prices the column of the price, or the two columns of bid and ask
+/// @param units the column that says how many units of the base have that price
+/// @param sizes the two columns with the amounts on offer at the bid and at the ask, or none
 record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer> sizes) {
 
     static final String BID = "(best)?bid(price|rate)?";
     static final String ASK = "(best)?(ask|offer)(price|rate)?";
     static final String UNITS = "units?|nominal|per|einheit(en)?";
 
-    /** Names that mean units at some banks, and the volume of a trade elsewhere. */
+    /// Names that mean units at some banks, and the volume of a trade elsewhere.
     static final String AMOUNT = "amount|quantity|qty|scale|multiplier|factor";
 
     private static final String SIZE = "(size|qty|quantity)";
@@ -40,12 +38,10 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
         return new PriceColumns(List.of(price), Optional.empty(), List.of());
     }
 
-    /**
-     * Finds the columns by their names.
-     *
-     * @param unitNames the names that mean units
-     * @param single finds the price if the table has no bid and ask
-     */
+    /// Finds the columns by their names.
+    ///
+    /// @param unitNames the names that mean units
+    /// @param single finds the price if the table has no bid and ask
     static PriceColumns named(DelimitedTable table, String unitNames, IntSupplier single) {
         Optional<Integer> units = table.columnsNamed(unitNames).stream()
                 .filter(table.columnsOf(Cells::hasDigit)::contains)
@@ -60,10 +56,8 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
                 prices, units, hasSizes ? List.of(bidSizes.getFirst(), askSizes.getFirst()) : List.of());
     }
 
-    /**
-     * The last two columns of a table without a header, if they can only be bid and ask: both have decimals, and in
-     * nine rows of ten the second is at most 5 % above the first. The other rows may be crossed quotes.
-     */
+    /// The last two columns of a table without a header, if they can only be bid and ask: both have decimals, and in
+    /// nine rows of ten the second is at most 5 % above the first. The other rows may be crossed quotes.
     static Optional<PriceColumns> lastAsBidAndAsk(DelimitedTable table) {
         List<TableRow> rows = table.sample();
         int ask = rows.stream().mapToInt(TableRow::width).max().orElse(0) - 1;
@@ -95,7 +89,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
                         List.of(table.only(bids, "the bid", "rename one"), table.only(asks, "the ask", "rename one")));
     }
 
-    /** Banks name the lower price "buy", and brokers the higher one. */
+    /// Banks name the lower price "buy", and brokers the higher one.
     private static Optional<List<Integer>> bankPair(DelimitedTable table) {
         return pair(table, "buy(ing)?(price|rate)?", "sell(ing)?(price|rate)?")
                 .filter(table.columnsOf(Cells::isNumber)::containsAll)
@@ -108,7 +102,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
                 });
     }
 
-    /** Refuses a table with a column that may change the meaning of its prices, other than those that are used. */
+    /// Refuses a table with a column that may change the meaning of its prices, other than those that are used.
     static void refuseOthers(DelimitedTable table, List<Integer> used) {
         for (int column : table.columns(each -> !used.contains(each))) {
             List<String> values =
@@ -136,12 +130,12 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
         }
     }
 
-    /** All columns that are read. */
+    /// All columns that are read.
     ImmutableList<Integer> used() {
         return ImmutableList.copyOf(Iterables.concat(units.stream().toList(), prices, sizes));
     }
 
-    /** The bid or the ask of a row. */
+    /// The bid or the ask of a row.
     Offer offer(DelimitedTable table, TableRow row, QuoteCells cells, Offer.Side side) {
         int index = side == Offer.Side.BID ? 0 : 1;
         double size = sizes.isEmpty()
@@ -150,9 +144,8 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
         return new Offer(side, cells.price(row, prices.get(index), units(table, row)), size, false);
     }
 
-    /**
-     * Exchanges list a halted pair with a price of 0. Its other side may show an old price, which nobody offers either.
-     */
+    /// Exchanges list a halted pair with a price of 0. Its other side may show an old price, which nobody offers
+    /// either.
     boolean isHalted(TableRow row, QuoteCells cells) {
         return prices.stream().anyMatch(column -> cells.number(row, column).equals(Optional.of(0.0)));
     }

@@ -28,15 +28,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Parses the cells of a table of rates, whatever its shape, and collects its quotes. */
+/// Parses the cells of a table of rates, whatever its shape, and collects its quotes.
 final class QuoteCells {
 
-    /** The names of a column of times. */
+    /// The names of a column of times.
     static final String TIME =
             "(time|timestamp|t|at|elapsed|zeit|epoch|unixtime)(in)?([mnu\u00b5]?s|sec|seconds|millis|milliseconds|micros|microseconds|min|h)?"
                     + "|ms|seconds|millis|milliseconds|micros|microseconds";
 
-    /** ISO 4217's code for "no currency". It stands for the currency of a bank whose table does not name it. */
+    /// ISO 4217's code for "no currency". It stands for the currency of a bank whose table does not name it.
     static final Currency HOME = Currency.of("XXX");
 
     private static final Comparator<Quote> BY_TIME = Comparator.comparingLong(Quote::micros);
@@ -55,7 +55,7 @@ final class QuoteCells {
     private final DecimalMark mark;
     private final Optional<String> timeUnit;
 
-    /** The columns of dates, and of times of day without a date. */
+    /// The columns of dates, and of times of day without a date.
     private final List<Integer> dates;
 
     private final List<Integer> hours;
@@ -64,15 +64,13 @@ final class QuoteCells {
     private final List<Quote> quotes = new ArrayList<>();
     private boolean hasDates;
 
-    /** The number of prices of a currency in itself that were not 1. */
+    /// The number of prices of a currency in itself that were not 1.
     private int skipped;
 
-    /**
-     * Prepares to read a table.
-     *
-     * @param time the column of the times; -1 if there is none
-     * @param prices the columns of the prices
-     */
+    /// Prepares to read a table.
+    ///
+    /// @param time the column of the times; -1 if there is none
+    /// @param prices the columns of the prices
     QuoteCells(DelimitedTable table, int time, List<Integer> prices) {
         this.table = table;
         dates = dateColumns(table);
@@ -86,7 +84,7 @@ final class QuoteCells {
                         .filter(unit -> !unit.equals("s"))); // "ts" is a timestamp
     }
 
-    /** The columns of dates, in any notation. */
+    /// The columns of dates, in any notation.
     static List<Integer> dateColumns(DelimitedTable table) {
         List<Integer> written = table.columnsOf(CalendarTime::matches);
         List<Integer> plain = written.isEmpty() ? NumericDates.columns(table) : written;
@@ -97,7 +95,7 @@ final class QuoteCells {
         return cell.matches("[0-9]{1,2}:[0-9]{2}.*");
     }
 
-    /** Whether a cell is a number that is too large for anything but a time since 1970. */
+    /// Whether a cell is a number that is too large for anything but a time since 1970.
     static boolean isUnixTime(String cell) {
         return cell.matches("[0-9]{9,}([.,][0-9]+)?");
     }
@@ -106,13 +104,11 @@ final class QuoteCells {
         return !dates.isEmpty() && (dates.contains(time) || hours.contains(time));
     }
 
-    /**
-     * Refuses the table if one of its columns may change the quotes, and otherwise names those that were not read. Call
-     * it after the last row.
-     *
-     * @param used the columns of time, currencies and prices
-     * @return a clause for the summary
-     */
+    /// Refuses the table if one of its columns may change the quotes, and otherwise names those that were not read.
+    /// Call it after the last row.
+    ///
+    /// @param used the columns of time, currencies and prices
+    /// @return a clause for the summary
     String review(int time, List<Integer> used, boolean hasBothSides) {
         List<Integer> all = new ArrayList<>(used);
         if (isCalendar(time)) {
@@ -135,7 +131,7 @@ final class QuoteCells {
                         : "");
     }
 
-    /** Quotes of one moment would replace each other unseen, so each repetition of a market is a microsecond later. */
+    /// Quotes of one moment would replace each other unseen, so each repetition of a market is a microsecond later.
     private boolean separateRepetitions() {
         Set<List<Currency>> markets = new HashSet<>();
         long micros = 0;
@@ -152,7 +148,7 @@ final class QuoteCells {
         return micros > 0;
     }
 
-    /** Whether a cell may be the name of a currency or a pair, of any length. */
+    /// Whether a cell may be the name of a currency or a pair, of any length.
     static boolean isName(String cell) {
         return NAME.matcher(cell).lookingAt();
     }
@@ -170,12 +166,12 @@ final class QuoteCells {
                         + (CurrencyNames.isCode(upper) ? ". Did you mean " + upper + "?" : ""));
     }
 
-    /** The number in a cell; empty if the cell contains anything else. */
+    /// The number in a cell; empty if the cell contains anything else.
     Optional<Double> number(TableRow row, int column) {
         return mark.plain(row.cell(column)).map(Double::parseDouble);
     }
 
-    /** The price of one unit, where the cell may give the price of several units. */
+    /// The price of one unit, where the cell may give the price of several units.
     double price(TableRow row, int column, long units) {
         return mark.plain(row.cell(column))
                 .map(price -> units == 1
@@ -188,7 +184,7 @@ final class QuoteCells {
                         row, column, "expected a positive price such as 1.25, found " + Cells.shown(row.cell(column))));
     }
 
-    /** The time of a row; 0 if the column is -1. */
+    /// The time of a row; 0 if the column is -1.
     long micros(TableRow row, int column) {
         if (column < 0) {
             return 0;
@@ -216,7 +212,7 @@ final class QuoteCells {
         return micros.get().setScale(0, RoundingMode.HALF_EVEN).longValue(); // programs write 0.30000000000000004
     }
 
-    /** Times since 1970 have 10 digits in seconds from the year 2001 on, and three more for each smaller unit. */
+    /// Times since 1970 have 10 digits in seconds from the year 2001 on, and three more for each smaller unit.
     private static String unitOf(BigDecimal time) {
         return switch (time.precision() - time.scale()) {
             case 13 -> "ms";
@@ -249,12 +245,12 @@ final class QuoteCells {
                 .flatMap(hour -> NumericDates.micros(date).map(day -> day + hour));
     }
 
-    /** Adds a quote, unless it is the price of a currency in itself. */
+    /// Adds a quote, unless it is the price of a currency in itself.
     void add(TableRow row, long micros, Currency base, Currency in, double price) {
         add(row, micros, base, in, new Offer(Offer.Side.NEITHER, price, 0, false));
     }
 
-    /** Adds the quote for a price of the pair base/in. */
+    /// Adds the quote for a price of the pair base/in.
     void add(TableRow row, long micros, Currency base, Currency in, Offer offer) {
         if (quotes.size() == QuoteScript.MOST) {
             throw new TableException(row.line(), "a script has at most " + QuoteScript.MOST + " quotes");
@@ -272,10 +268,8 @@ final class QuoteCells {
         return skipped > 0;
     }
 
-    /**
-     * The quotes in the order of the file. Quotes with dates are sorted, since banks list the newest first or one
-     * market after another.
-     */
+    /// The quotes in the order of the file. Quotes with dates are sorted, since banks list the newest first or one
+    /// market after another.
     QuoteTable table(boolean isPlain, String summary) {
         if (hasDates) {
             quotes.sort(BY_TIME);

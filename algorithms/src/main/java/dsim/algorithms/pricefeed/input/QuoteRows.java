@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Reads a table with a row for each quote. Columns are found by name; without names they are
- * {@code time,base,quote,price} or the last three.
- */
+/// Reads a table with a row for each quote. Columns are found by name; without names they are `time,base,quote,price`
+/// or the last three.
 final class QuoteRows {
 
     private static final String TIME = QuoteCells.TIME;
@@ -28,17 +26,15 @@ final class QuoteRows {
     private static final TableKind KIND = new TableKind(
             QuoteRows::isData, String.join("|", TIME, BASE, QUOTE, PRICE, PriceColumns.BID, PriceColumns.ASK));
 
-    /** Finds the cells of a table without any code, so that the error can point at a name such as {@code Dollar}. */
+    /// Finds the cells of a table without any code, so that the error can point at a name such as `Dollar`.
     private static final TableKind WITH_LONG_NAMES = new TableKind(
             row -> row.has(QuoteCells::isName) && row.has(Cells::isNumber),
             KIND.names().pattern());
 
-    /**
-     * The columns of a quote. Base and quote are the same column if it has pairs.
-     *
-     * @param time -1 if there is none
-     * @param quote -1 if all prices are in the currency of a bank
-     */
+    /// The columns of a quote. Base and quote are the same column if it has pairs.
+    ///
+    /// @param time -1 if there is none
+    /// @param quote -1 if all prices are in the currency of a bank
     private record Columns(int time, int base, int quote, PriceColumns price) {
 
         List<Integer> used() {
@@ -59,13 +55,11 @@ final class QuoteRows {
                                 || row.count(CurrencyNames::isAnyCode) > 1));
     }
 
-    /**
-     * Reads a table.
-     *
-     * @param isFile false for a script in a scenario or recording, whose numbers are seconds and whose further columns
-     *     are comments
-     * @throws IllegalArgumentException with line, column and the expected syntax
-     */
+    /// Reads a table.
+    ///
+    /// @param isFile false for a script in a scenario or recording, whose numbers are seconds and whose further columns
+    ///     are comments
+    /// @throws IllegalArgumentException with line, column and the expected syntax
     static QuoteTable read(String text, boolean isFile) {
         return read(tableIn(text), isFile);
     }
@@ -106,10 +100,8 @@ final class QuoteRows {
                         + (hasBothSides ? "; a currency is sold at the bid and bought at the ask" : ""));
     }
 
-    /**
-     * Reads a file in which capitals say nothing, so that {@code KRAKEN} need not be a pair. The header must name the
-     * columns of the currencies, unless a separator or the usual order of a table without a header shows them.
-     */
+    /// Reads a file in which capitals say nothing, so that `KRAKEN` need not be a pair. The header must name the
+    /// columns of the currencies, unless a separator or the usual order of a table without a header shows them.
     static Optional<QuoteTable> readIfCurrenciesAreClear(String text) {
         DelimitedTable table = tableIn(text);
         Optional<Columns> columns = ticks(table).or(() -> named(table));
@@ -170,7 +162,7 @@ final class QuoteRows {
                                         : "")));
     }
 
-    /** Rows without a header that have the currencies and perhaps a time, and end with bid and ask. */
+    /// Rows without a header that have the currencies and perhaps a time, and end with bid and ask.
     private static Optional<Columns> ticks(DelimitedTable table) {
         List<Integer> codes = codes(table);
         List<Integer> currencies = codes.isEmpty() ? pairs(table) : codes;
@@ -227,9 +219,7 @@ final class QuoteRows {
         return Optional.of(beside(table, base, quote));
     }
 
-    /**
-     * The columns of currencies. Without a header that names them, long codes count only in two neighbouring columns.
-     */
+    /// The columns of currencies. Without a header that names them, long codes count only in two neighbouring columns.
     private static List<Integer> codes(DelimitedTable table) {
         List<Integer> any = table.columnsOf(CurrencyNames::isAnyCode);
         boolean areClear = !table.hasHeader()
@@ -239,9 +229,7 @@ final class QuoteRows {
         return areClear ? any : table.columnsOf(CurrencyNames::isCode);
     }
 
-    /**
-     * The columns that may have pairs. Any word of six capitals looks like one, so a name or a slash takes precedence.
-     */
+    /// The columns that may have pairs. Any word of six capitals looks like one, so a name or a slash takes precedence.
     private static List<Integer> pairs(DelimitedTable table) {
         List<Integer> all = table.columnsOf(CurrencyNames::isPair);
         return Stream.of(
@@ -254,7 +242,7 @@ final class QuoteRows {
                 .orElse(List.of());
     }
 
-    /** The columns of pairs with long codes, unless two other columns contain the currencies. */
+    /// The columns of pairs with long codes, unless two other columns contain the currencies.
     private static List<Integer> longPairs(DelimitedTable table) {
         if (table.columnsOf(CurrencyNames::isCode).size() > 1
                 || !table.columnsNamed(CODE).isEmpty()) {
@@ -267,7 +255,7 @@ final class QuoteRows {
         return named.isEmpty() && table.columnsOf(CurrencyNames::isPair).isEmpty() ? separated : named;
     }
 
-    /** Finds time and price beside the currencies. */
+    /// Finds time and price beside the currencies.
     private static Columns beside(DelimitedTable table, int base, int quote) {
         String units = PriceColumns.UNITS + (quote < 0 ? "|" + PriceColumns.AMOUNT : "");
         List<Integer> dates = QuoteCells.dateColumns(table);
@@ -296,7 +284,7 @@ final class QuoteRows {
         return new Columns(-1, base, quote, price);
     }
 
-    /** The column with the usual name, with another known name, or else the only one whose cells fit. */
+    /// The column with the usual name, with another known name, or else the only one whose cells fit.
     private static int column(DelimitedTable table, String names, String usual, List<Integer> fitting) {
         List<Integer> exact = table.columnsNamed(usual);
         List<Integer> named = exact.isEmpty() ? table.columnsNamed(names) : exact;
@@ -314,7 +302,7 @@ final class QuoteRows {
                 .toList();
     }
 
-    /** Words may follow the price; a further number could be the price, or its decimals. */
+    /// Words may follow the price; a further number could be the price, or its decimals.
     private static Columns positions(DelimitedTable table, TableRow row) {
         boolean beginsWithName = Cells.amount(row.cell(0)).isEmpty()
                 && QuoteCells.isName(row.cell(0))

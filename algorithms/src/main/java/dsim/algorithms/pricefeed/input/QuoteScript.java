@@ -12,27 +12,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * Quotes from a file, one per row: {@code time,base,quote,price}, or {@code base,quote,price} if all are quoted at the
- * same time. The time is in seconds, or has a unit ({@code 250ms}). Rows arrive in the order of the file: a row with an
- * earlier time than one before it arrives late, together with that row. {@code #} begins a comment; a heading is
- * skipped.
- *
- * @param rows in the order of their arrival; at least one
- */
+/// Quotes from a file, one per row: `time,base,quote,price`, or `base,quote,price` if all are quoted at the same time.
+/// The time is in seconds, or has a unit (`250ms`). Rows arrive in the order of the file: a row with an earlier time
+/// than one before it arrives late, together with that row. `#` begins a comment; a heading is skipped.
+///
+/// @param rows in the order of their arrival; at least one
 public record QuoteScript(ImmutableList<Row> rows) {
 
     public static final int MOST = 1_000_000;
 
-    /** Times of nine or more digits in seconds, from March 1973 on, are Unix times. */
+    /// Times of nine or more digits in seconds, from March 1973 on, are Unix times.
     private static final long UNIX_MICROS_MIN = 100_000_000_000_000L;
 
-    /**
-     * One row. Both times are relative to the same origin.
-     *
-     * @param arrivesMicros the time of arrival
-     * @param quote with its timestamp
-     */
+    /// One row. Both times are relative to the same origin.
+    ///
+    /// @param arrivesMicros the time of arrival
+    /// @param quote with its timestamp
     public record Row(long arrivesMicros, Quote quote) {}
 
     public QuoteScript {
@@ -41,16 +36,14 @@ public record QuoteScript(ImmutableList<Row> rows) {
         }
     }
 
-    /** The time from the arrival of the first row to the arrival of the last row. */
+    /// The time from the arrival of the first row to the arrival of the last row.
     public Duration length() {
         return Duration.of(
                 rows.reversed().getFirst().arrivesMicros() - rows.getFirst().arrivesMicros(), ChronoUnit.MICROS);
     }
 
-    /**
-     * The script in the order of its Unix times, since tables list the newest quote first, or one market after another.
-     * Other times keep their order, and so does the log of a feed with late quotes.
-     */
+    /// The script in the order of its Unix times, since tables list the newest quote first, or one market after
+    /// another. Other times keep their order, and so does the log of a feed with late quotes.
     public QuoteScript sortedByUnixTimes() {
         if (!needsSorting()) {
             return this;
@@ -61,7 +54,7 @@ public record QuoteScript(ImmutableList<Row> rows) {
                 .collect(ImmutableList.toImmutableList()));
     }
 
-    /** Whether {@link #sortedByUnixTimes} changes the order. */
+    /// Whether [#sortedByUnixTimes] changes the order.
     boolean needsSorting() {
         return hasUnixTimes()
                 && !hasLateQuotes()
@@ -73,7 +66,7 @@ public record QuoteScript(ImmutableList<Row> rows) {
         return rows.stream().allMatch(row -> row.quote().micros() >= UNIX_MICROS_MIN);
     }
 
-    /** Whether the times within markets go both forward and back. */
+    /// Whether the times within markets go both forward and back.
     private boolean hasLateQuotes() {
         Map<List<Currency>, Long> previous = new HashMap<>();
         boolean goesForward = false;
@@ -89,12 +82,9 @@ public record QuoteScript(ImmutableList<Row> rows) {
         return goesForward && goesBack;
     }
 
-    /**
-     * Parses a script in a scenario or recording. There, every {@code #} begins a comment, and the usual heading is
-     * skipped.
-     *
-     * @throws IllegalArgumentException with line, column and the expected syntax
-     */
+    /// Parses a script in a scenario or recording. There, every `#` begins a comment, and the usual heading is skipped.
+    ///
+    /// @throws IllegalArgumentException with line, column and the expected syntax
     public static QuoteScript parse(String text) {
         return QuoteRows.read(
                         text.replaceAll("#.*", "")
@@ -103,12 +93,10 @@ public record QuoteScript(ImmutableList<Row> rows) {
                 .script();
     }
 
-    /**
-     * Converts a user's table to the text that {@link #parse} reads. Rows with Unix times keep their order, so that the
-     * text equals the text in earlier records of the same table.
-     *
-     * @throws IllegalArgumentException with line, column and the expected syntax
-     */
+    /// Converts a user's table to the text that [#parse] reads. Rows with Unix times keep their order, so that the text
+    /// equals the text in earlier records of the same table.
+    ///
+    /// @throws IllegalArgumentException with line, column and the expected syntax
     public static CleanTable clean(String text) {
         QuoteTable table = QuoteTable.read(text);
         return new CleanTable(

@@ -7,31 +7,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The quotes in a user's table, which has a row for each quote or a column for each currency.
- *
- * @param script the quotes, which are not yet {@linkplain QuoteScript#sortedByUnixTimes sorted by Unix times}
- * @param originMicros the time from which a report counts: the first date or Unix time, or else 0
- * @param summary what was read and what was left out
- * @param isPlain whether nothing was left out or assumed, so that the summary is no reason for a warning
- */
+/// The quotes in a user's table, which has a row for each quote or a column for each currency.
+///
+/// @param script the quotes, which are not yet [sorted by Unix times][QuoteScript#sortedByUnixTimes]
+/// @param originMicros the time from which a report counts: the first date or Unix time, or else 0
+/// @param summary what was read and what was left out
+/// @param isPlain whether nothing was left out or assumed, so that the summary is no reason for a warning
 public record QuoteTable(QuoteScript script, long originMicros, String summary, boolean isPlain) {
 
     static final String COLUMNS = "time,base,quote,price";
 
-    /**
-     * A whole cell that may be a currency or a pair in lower case. Mixed case does not count, because GBp, for example,
-     * means pence.
-     */
+    /// A whole cell that may be a currency or a pair in lower case. Mixed case does not count, because GBp, for
+    /// example, means pence.
     private static final Pattern LOWER_CASE =
             Pattern.compile("(?<![^\\s,;|\"\\uFEFF])[a-z]{3}([-/_.:]?[a-z]{3})?(?![^\\s,;|\"])");
 
-    /**
-     * Reads a table. Capitals tell currencies from other short words, so words in lower case count as currencies only
-     * if the table cannot be read otherwise.
-     *
-     * @throws IllegalArgumentException with line, column and the expected syntax
-     */
+    /// Reads a table. Capitals tell currencies from other short words, so words in lower case count as currencies only
+    /// if the table cannot be read otherwise.
+    ///
+    /// @throws IllegalArgumentException with line, column and the expected syntax
     public static QuoteTable read(String text) {
         if (text.stripLeading().startsWith("<?xml") || text.stripLeading().startsWith("{")) {
             throw new IllegalArgumentException(
@@ -60,7 +54,7 @@ public record QuoteTable(QuoteScript script, long originMicros, String summary, 
                 .collect(Collectors.joining("\n"));
     }
 
-    /** In a header, only a slash tells a pair from a name such as {@code symbol}. */
+    /// In a header, only a slash tells a pair from a name such as `symbol`.
     private static String lineWithCapitals(String line, boolean isHeader) {
         StringBuilder changed = new StringBuilder(line);
         Matcher cell = LOWER_CASE.matcher(line);

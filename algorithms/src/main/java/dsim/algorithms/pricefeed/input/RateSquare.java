@@ -12,25 +12,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/**
- * The matrix of cross rates in exercises on the Bellman-Ford algorithm, as in Sedgewick and Wayne's <i>Algorithms</i>.
- * The first line has the number of currencies, and the columns are in the order of the rows.
- */
+/// The matrix of cross rates in exercises on the Bellman-Ford algorithm, as in Sedgewick and Wayne's _Algorithms_. The
+/// first line has the number of currencies, and the columns are in the order of the rows.
 final class RateSquare {
 
     private static final Pattern BEGINNING =
             Pattern.compile("\\s*+([0-9]{1,5})[,; \\t]*+\\R\\s*+[A-Z]{3}([,;]|[ \\t])\\s*+[0-9]");
 
-    /** A rate within 1 % of 1. Only such a diagonal shows that the columns are in the order of the rows. */
+    /// A rate within 1 % of 1. Only such a diagonal shows that the columns are in the order of the rows.
     private static final String ABOUT_ONE = "1([.,]0?)?|(1[.,]00|0[.,]99)[0-9]*";
 
     private RateSquare() {}
 
-    /**
-     * Replaces the count above such a matrix by the names of its columns. Any other text is returned as it is.
-     *
-     * @throws TableException if the matrix is not square, or its diagonal is not about 1
-     */
+    /// Replaces the count above such a matrix by the names of its columns. Any other text is returned as it is.
+    ///
+    /// @throws TableException if the matrix is not square, or its diagonal is not about 1
     static String withHeader(String text) {
         String plain = Comments.removed(text);
         Matcher beginning = BEGINNING.matcher(plain);
@@ -67,10 +63,8 @@ final class RateSquare {
         return String.join("\n", lines);
     }
 
-    /**
-     * Refuses a matrix that names its currencies only in its header, because its rows would be read as moments in time.
-     * Such a table is square, has no times, and has a 1 in each row and in each column.
-     */
+    /// Refuses a matrix that names its currencies only in its header, because its rows would be read as moments in
+    /// time. Such a table is square, has no times, and has a 1 in each row and in each column.
     static void refuseUnnamedRows(DelimitedTable table) {
         List<Integer> rates = table.columns(
                 column -> CurrencyNames.isAnyCode(table.name(column)) && !CurrencyNames.isPair(table.name(column)));

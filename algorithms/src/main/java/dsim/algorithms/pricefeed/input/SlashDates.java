@@ -9,9 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A column of dates such as {@code 1/15/2031} or {@code 15-01-2031}. The first number above 12 shows where the day is.
- */
+/// A column of dates such as `1/15/2031` or `15-01-2031`. The first number above 12 shows where the day is.
 final class SlashDates {
 
     private static final Pattern DATE = Pattern.compile("([0-9]{1,2})([-/])([0-9]{1,2})\\2([0-9]{4})");
@@ -20,7 +18,7 @@ final class SlashDates {
     private final DelimitedTable table;
     private final int column;
 
-    /** Whether the day comes before the month; empty if no date of the column shows the order. */
+    /// Whether the day comes before the month; empty if no date of the column shows the order.
     private final Optional<Boolean> isDayFirst;
 
     SlashDates(DelimitedTable table, int column) {
@@ -43,7 +41,7 @@ final class SlashDates {
         return Optional.empty();
     }
 
-    /** The cell of a row with the year first, as {@link CalendarTime} reads it. */
+    /// The cell of a row with the year first, as [CalendarTime] reads it.
     String yearFirst(TableRow row) {
         String cell = row.cell(column);
         Matcher date = DATE.matcher(cell);

@@ -3,19 +3,17 @@ package dsim.algorithms.pricefeed.market;
 import com.google.common.base.Ascii;
 import dsim.codec.Unhashed;
 
-/**
- * A currency, known by its code.
- *
- * @param number stands for the code in digests. Codes of three capital letters are numbered from 0 in alphabetical
- *     order, and all other codes have a negative hash.
- */
+/// A currency, known by its code.
+///
+/// @param number stands for the code in digests. Codes of three capital letters are numbered from 0 in alphabetical
+///     order, and all other codes have a negative hash.
 public record Currency(int number, Code code) implements Comparable<Currency> {
 
     public static final int LETTERS = 3;
 
     private static final int LENGTH_MAX = 40;
 
-    /** A code such as {@code USD} or {@code 1INCH}. */
+    /// A code such as `USD` or `1INCH`.
     public record Code(String text) implements Unhashed {}
 
     public Currency {
@@ -24,7 +22,7 @@ public record Currency(int number, Code code) implements Comparable<Currency> {
         }
     }
 
-    /** The currency of three capital letters that has this number. */
+    /// The currency of three capital letters that has this number.
     public Currency(int number) {
         this(
                 number,
@@ -32,29 +30,25 @@ public record Currency(int number, Code code) implements Comparable<Currency> {
                         + (char) ('A' + number % 26)));
     }
 
-    /**
-     * The currency of a code.
-     *
-     * @throws IllegalArgumentException if the string is not a {@linkplain #isCode code}
-     */
+    /// The currency of a code.
+    ///
+    /// @throws IllegalArgumentException if the string is not a [code][#isCode]
     public static Currency of(String code) {
         return new Currency(numberOf(code), new Code(code));
     }
 
-    /** The currency of three capital letters. */
+    /// The currency of three capital letters.
     public static Currency of(int first, int second, int third) {
         return of("" + (char) first + (char) second + (char) third);
     }
 
-    /** Reads a code that a user has typed, perhaps all in lower case. */
+    /// Reads a code that a user has typed, perhaps all in lower case.
     public static Currency parse(String typed) {
         return of(typed.equals(Ascii.toLowerCase(typed)) ? Ascii.toUpperCase(typed) : typed);
     }
 
-    /**
-     * Whether a string consists of letters and digits of any script. After the first character, it may also contain
-     * {@code ._-}.
-     */
+    /// Whether a string consists of letters and digits of any script. After the first character, it may also contain
+    /// `._-`.
     public static boolean isCode(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (!Character.isLetterOrDigit(text.charAt(i)) && (i == 0 || "._-".indexOf(text.charAt(i)) < 0)) {
@@ -77,7 +71,7 @@ public record Currency(int number, Code code) implements Comparable<Currency> {
         return character >= 'A' && character <= 'Z';
     }
 
-    /** Whether the code consists of three capital letters, as the datagrams of a price feed require. */
+    /// Whether the code consists of three capital letters, as the datagrams of a price feed require.
     public boolean fitsDatagram() {
         return number >= 0;
     }

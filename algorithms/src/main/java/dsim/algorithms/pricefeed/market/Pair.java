@@ -3,7 +3,7 @@ package dsim.algorithms.pricefeed.market;
 import com.google.common.base.Ascii;
 import java.util.Optional;
 
-/** Two currencies that are traded against each other. In {@code ETH/BTC}, ETH is the base, and its price is in BTC. */
+/// Two currencies that are traded against each other. In `ETH/BTC`, ETH is the base, and its price is in BTC.
 public record Pair(Currency base, Currency in) {
 
     public Pair {
@@ -12,7 +12,7 @@ public record Pair(Currency base, Currency in) {
         }
     }
 
-    /** The pair with a name such as {@code ETH/BTC}; empty if the name has another form. */
+    /// The pair with a name such as `ETH/BTC`; empty if the name has another form.
     public static Optional<Pair> named(String name) {
         int slash = name.indexOf('/');
         String base = name.substring(0, Math.max(0, slash));
@@ -22,7 +22,7 @@ public record Pair(Currency base, Currency in) {
                 : Optional.empty();
     }
 
-    /** Reads a pair that a user has typed, perhaps all in lower case. */
+    /// Reads a pair that a user has typed, perhaps all in lower case.
     public static Pair parse(String typed) {
         return named(typed.equals(Ascii.toLowerCase(typed)) ? Ascii.toUpperCase(typed) : typed)
                 .orElseThrow(() -> new IllegalArgumentException(

@@ -2,10 +2,8 @@ package dsim.algorithms.pricefeed.market;
 
 import dsim.document.Numbers;
 
-/**
- * The best bid and ask of a pair on an exchange. They stand until the next ticker of the pair. A price of 0 means that
- * there is no offer on that side. The sizes are amounts of the base currency, and 0 if they are unknown.
- */
+/// The best bid and ask of a pair on an exchange. They stand until the next ticker of the pair. A price of 0 means that
+/// there is no offer on that side. The sizes are amounts of the base currency, and 0 if they are unknown.
 public record Ticker(Pair pair, double bid, double ask, double bidSize, double askSize) {
 
     public Ticker {
@@ -22,7 +20,7 @@ public record Ticker(Pair pair, double bid, double ask, double bidSize, double a
         }
     }
 
-    /** The ticker that withdraws both prices of a pair. */
+    /// The ticker that withdraws both prices of a pair.
     public static Ticker withdrawn(Pair pair) {
         return new Ticker(pair, 0, 0, 0, 0);
     }

@@ -11,20 +11,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Divides a publication into datagrams.
- *
- * <p>A subscriber that knows only one direction of a pair assumes the inverse price for the other direction. If the
- * pair has a spread, that price is too good and shows false cycles. So both directions of such a pair travel in the
- * same datagram.
- */
+/// Divides a publication into datagrams.
+///
+/// A subscriber that knows only one direction of a pair assumes the inverse price for the other direction. If the pair
+/// has a spread, that price is too good and shows false cycles. So both directions of such a pair travel in the same
+/// datagram.
 final class Datagrams {
 
     private Datagrams() {}
 
-    /**
-     * The quotes of each datagram. They keep their order, unless that order would separate the two sides of a spread.
-     */
+    /// The quotes of each datagram. They keep their order, unless that order would separate the two sides of a spread.
     static List<List<Quote>> of(List<Quote> quotes) {
         List<List<Quote>> inOrder = Lists.partition(quotes, Quotes.MOST);
         return inOrder.size() > 1 && separateASpread(inOrder) ? pairByPair(quotes) : inOrder;

@@ -10,7 +10,7 @@ import dsim.algorithms.pricefeed.market.Quote;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How a price feed behaves. */
+/// How a price feed behaves.
 public record FeedConfig(
         @Param(value = "record layout of the published quotes", byDefault = "new")
         Layout layout,
@@ -60,13 +60,13 @@ public record FeedConfig(
         @Corrects(revision = 4) boolean sortsUnixTimes)
         implements Scripted {
 
-    /** The number of steps of a planted cycle. */
+    /// The number of steps of a planted cycle.
     public enum Cycle {
-        /** Three: one cross rate between two reference currencies. */
+        /// Three: one cross rate between two reference currencies.
         THREE("3", 0),
-        /** Four: two cross rates through a currency that is not quoted against the dollar. */
+        /// Four: two cross rates through a currency that is not quoted against the dollar.
         FOUR("4", 1),
-        /** Three or four with equal probability. */
+        /// Three or four with equal probability.
         EITHER("either", 0.5);
 
         private final String word;
@@ -77,7 +77,7 @@ public record FeedConfig(
             this.shareOfFour = shareOfFour;
         }
 
-        /** The probability of four steps. */
+        /// The probability of four steps.
         double shareOfFour() {
             return shareOfFour;
         }

@@ -11,16 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Random prices as in the published feeds: five currencies quoted against the dollar, each price multiplied at every
- * tick by a normally distributed factor (mean 1, standard deviation 0.0001); sometimes with a cross rate that deviates
- * by about 1 %.
- */
+/// Random prices as in the published feeds: five currencies quoted against the dollar, each price multiplied at every
+/// tick by a normally distributed factor (mean 1, standard deviation 0.0001); sometimes with a cross rate that deviates
+/// by about 1 %.
 final class Fluctuation {
 
     private static final Currency USD = Currency.of("USD");
 
-    /** The common currency of two cross rates; it is not quoted against the dollar. */
+    /// The common currency of two cross rates; it is not quoted against the dollar.
     private static final Currency MIDDLE = Currency.of("CAD");
 
     private static final double STEP = 1e-4;
@@ -32,7 +30,7 @@ final class Fluctuation {
     private static final double LATE_DEVIATION = 3;
     private static final double MICROS = 1e6;
 
-    /** One of the five currencies, with its price. */
+    /// One of the five currencies, with its price.
     private static final class Reference {
         private final Currency currency;
         private final boolean isBase;
@@ -44,7 +42,7 @@ final class Fluctuation {
             this.price = price;
         }
 
-        /** The price of one unit in dollars. */
+        /// The price of one unit in dollars.
         double value() {
             return isBase ? price : 1 / price;
         }
@@ -55,11 +53,9 @@ final class Fluctuation {
         }
     }
 
-    /**
-     * One publication.
-     *
-     * @param planted the arbitrage opportunity that it contains
-     */
+    /// One publication.
+    ///
+    /// @param planted the arbitrage opportunity that it contains
     record Tick(ImmutableList<Quote> quotes, boolean isLate, Optional<Planted> planted) {}
 
     private final FeedConfig config;
@@ -73,12 +69,10 @@ final class Fluctuation {
             new Reference("JPY", false, 100));
     private double middleValue = 0.8;
 
-    /**
-     * Initial prices.
-     *
-     * @param walk random numbers for the prices
-     * @param plan random numbers for planted, missing and late quotes
-     */
+    /// Initial prices.
+    ///
+    /// @param walk random numbers for the prices
+    /// @param plan random numbers for planted, missing and late quotes
     Fluctuation(FeedConfig config, Rng walk, Rng plan) {
         this.config = config;
         this.walk = walk;
@@ -123,7 +117,7 @@ final class Fluctuation {
         return Math.max(LARGEST_FALL, 1 + STEP * walk.gaussian());
     }
 
-    /** The deviation of a cross rate as a factor: at least 0.1 %, up or down. */
+    /// The deviation of a cross rate as a factor: at least 0.1 %, up or down.
     private double off() {
         double size = OFF_LEAST + Math.abs(OFF * plan.gaussian());
         return plan.chance(0.5) ? 1 + size : 1 / (1 + size);
@@ -164,7 +158,7 @@ final class Fluctuation {
         return new Quote(micros, base, in, config.layout().rounded(price));
     }
 
-    /** Reverses a cycle, and keeps its first currency. */
+    /// Reverses a cycle, and keeps its first currency.
     private static ImmutableList<Currency> backwards(ImmutableList<Currency> cycle) {
         return ImmutableList.<Currency>builder()
                 .add(cycle.getFirst())

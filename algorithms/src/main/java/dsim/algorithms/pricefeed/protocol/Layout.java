@@ -7,19 +7,17 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
 
-/**
- * The layout of a quote in a record of 32 bytes. Unused bytes are written as zeros and ignored when read. Timestamps
- * are big-endian, prices little-endian.
- */
+/// The layout of a quote in a record of 32 bytes. Unused bytes are written as zeros and ignored when read. Timestamps
+/// are big-endian, prices little-endian.
 public enum Layout {
 
-    /** Timestamp (8 bytes), two currency codes, price (binary64). */
+    /// Timestamp (8 bytes), two currency codes, price (binary64).
     OLD(8, 0, 14),
 
-    /** Two currency codes, price (binary32), timestamp (8 bytes). */
+    /// Two currency codes, price (binary32), timestamp (8 bytes).
     NEW(0, 10, 6);
 
-    /** Bytes of a record. */
+    /// Bytes of a record.
     public static final int RECORD = 32;
 
     private final int codesAt;
@@ -32,12 +30,12 @@ public enum Layout {
         this.priceAt = priceAt;
     }
 
-    /** The nearest price that this layout can represent. */
+    /// The nearest price that this layout can represent.
     public double rounded(double price) {
         return this == NEW ? (float) price : price;
     }
 
-    /** Writes a record; the price is rounded. */
+    /// Writes a record; the price is rounded.
     public void write(Quote quote, ByteSink out) {
         ByteBuffer bytes = ByteBuffer.allocate(RECORD);
         for (int i = 0; i < Currency.LETTERS; i++) {
@@ -54,13 +52,11 @@ public enum Layout {
         out.putBytes(bytes.array());
     }
 
-    /**
-     * Reads a record. Empty if it is malformed: a code is not three capital letters, both codes are equal, the price is
-     * not a positive finite number, or the timestamp is after {@link Quote#LATEST}.
-     *
-     * @param in big-endian
-     * @param at the index of the record
-     */
+    /// Reads a record. Empty if it is malformed: a code is not three capital letters, both codes are equal, the price
+    /// is not a positive finite number, or the timestamp is after [Quote#LATEST].
+    ///
+    /// @param in big-endian
+    /// @param at the index of the record
     public Optional<Quote> read(ByteBuffer in, int at) {
         int codes = at + codesAt;
         for (int i = 0; i < 2 * Currency.LETTERS; i++) {

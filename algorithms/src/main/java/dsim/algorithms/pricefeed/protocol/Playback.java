@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One pass through a script, whose first row is due at once. */
+/// One pass through a script, whose first row is due at once.
 final class Playback {
 
     private final ImmutableList<Row> rows;
@@ -18,12 +18,10 @@ final class Playback {
     private final long begunMicros;
     private int next;
 
-    /**
-     * Begins the pass.
-     *
-     * @param uptime the feed's uptime now
-     * @param nowMicros the feed's clock now, from which the timestamps count
-     */
+    /// Begins the pass.
+    ///
+    /// @param uptime the feed's uptime now
+    /// @param nowMicros the feed's clock now, from which the timestamps count
     Playback(QuoteScript script, Duration uptime, long nowMicros) {
         this.rows = script.rows();
         this.firstMicros = rows.getFirst().arrivesMicros();
@@ -35,12 +33,12 @@ final class Playback {
         return next == rows.size();
     }
 
-    /** The uptime at which the next row is due. The pass must not be finished. */
+    /// The uptime at which the next row is due. The pass must not be finished.
     Duration nextDue() {
         return begun.plus(rows.get(next).arrivesMicros() - firstMicros, ChronoUnit.MICROS);
     }
 
-    /** Advances to an uptime, and returns the quotes that have become due. */
+    /// Advances to an uptime, and returns the quotes that have become due.
     List<Quote> advanceTo(Duration uptime, Layout layout) {
         List<Quote> due = new ArrayList<>();
         while (!isFinished() && nextDue().compareTo(uptime) <= 0) {

@@ -27,31 +27,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * A price feed: publishes quotes to its subscribers by UDP until their subscriptions expire.
- *
- * <p>Source: the published feeds of the course laboratory on publish/subscribe. As there, requests are not
- * acknowledged, a new subscription triggers a publication, and quotes are not repeated. Departures: a malformed request
- * does not stop the feed; a renewal triggers nothing; the number of subscribers is limited to {@value #SUBSCRIBERS};
- * quotes go only to the host that requests them, unless {@link FeedConfig#anyHost} is set, so that the feed cannot be
- * used to flood others; each planted opportunity is a definite cycle whose quotes are all in one publication, and late
- * publications contain none, so that there is a ground truth.
- *
- * <p>Timestamps follow the node's own clock. A script starts with the first request, and all subscribers share it. With
- * {@link FeedConfig#repeat}, each subscriber gets the whole script for itself, and gets it again if it returns after a
- * pause.
- *
- * <p>If a detector runs in a process of its own and is restarted, it gets the prices again, even with
- * {@code repeat-after: never}.
- */
+/// A price feed: publishes quotes to its subscribers by UDP until their subscriptions expire.
+///
+/// Source: the published feeds of the course laboratory on publish/subscribe. As there, requests are not acknowledged,
+/// a new subscription triggers a publication, and quotes are not repeated. Departures: a malformed request does not
+/// stop the feed; a renewal triggers nothing; the number of subscribers is limited to {@value #SUBSCRIBERS}; quotes go
+/// only to the host that requests them, unless [FeedConfig#anyHost] is set, so that the feed cannot be used to flood
+/// others; each planted opportunity is a definite cycle whose quotes are all in one publication, and late publications
+/// contain none, so that there is a ground truth.
+///
+/// Timestamps follow the node's own clock. A script starts with the first request, and all subscribers share it. With
+/// [FeedConfig#repeat], each subscriber gets the whole script for itself, and gets it again if it returns after a
+/// pause.
+///
+/// If a detector runs in a process of its own and is restarted, it gets the prices again, even with
+/// `repeat-after: never`.
 public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer.Timer> {
 
     static final int SUBSCRIBERS = 1000;
 
-    /**
-     * A new detector in another process asks every 2 s until it gets quotes. By default, a running detector waits for 3
-     * s.
-     */
+    /// A new detector in another process asks every 2 s until it gets quotes. By default, a running detector waits for
+    /// 3 s.
     private static final long NEWCOMER_PAUSE_SECONDS = 2;
 
     public enum Timer {
@@ -63,10 +59,10 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
     private final Fluctuation prices;
     private final Map<Address, Duration> subscribedUntil = new LinkedHashMap<>();
 
-    /** The unfinished passes through the script, by the subscriber whose request began them. */
+    /// The unfinished passes through the script, by the subscriber whose request began them.
     private final Map<Address, Playback> playbacks = new LinkedHashMap<>();
 
-    /** When each subscriber has last asked for the script, or has been sent quotes. */
+    /// When each subscriber has last asked for the script, or has been sent quotes.
     private final Map<Address, Duration> lastContact = new HashMap<>();
 
     private boolean hasPlayed;
@@ -113,7 +109,7 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
         }
     }
 
-    /** Notes a request, and says whether it begins a pass of the subscriber's own. */
+    /// Notes a request, and says whether it begins a pass of the subscriber's own.
     private boolean begins(Address subscriber) {
         // While there is room, the feed remembers expired subscribers, so that they can resume their passes.
         if (lastContact.size() > SUBSCRIBERS) {
@@ -125,17 +121,15 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
                 && (before == null || isRestart(context.uptime().minus(before)));
     }
 
-    /**
-     * A running detector repeats its request after a short silence, and must not get the same quotes twice. But a
-     * detector in another process may be restarted at any time, which only the rhythm of its requests shows.
-     */
+    /// A running detector repeats its request after a short silence, and must not get the same quotes twice. But a
+    /// detector in another process may be restarted at any time, which only the rhythm of its requests shows.
     private boolean isRestart(Duration pause) {
         return config.repeatAfter().filter(least -> pause.compareTo(least) > 0).isPresent()
                 || (context.adaptsToOtherProcesses()
                         && Math.round(pause.toMillis() / 1000.0) == NEWCOMER_PAUSE_SECONDS);
     }
 
-    /** All loopback addresses are the same host. */
+    /// All loopback addresses are the same host.
     private static boolean isSameHost(Address one, Address other) {
         return one.host().equals(other.host()) || (isLoopback(one) && isLoopback(other));
     }
@@ -166,7 +160,7 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
         tick.planted().ifPresent(context::emit);
     }
 
-    /** Publishes all rows that are due, and sets the timer for the next one. */
+    /// Publishes all rows that are due, and sets the timer for the next one.
     private void publishRows(QuoteScript script) {
         playbacks.forEach((subscriber, playback) -> {
             List<Quote> due = playback.advanceTo(context.uptime(), config.layout());
@@ -210,7 +204,7 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
         });
     }
 
-    /** A time in microseconds since 1970. */
+    /// A time in microseconds since 1970.
     private static long micros(Instant time) {
         return Math.max(0, ChronoUnit.MICROS.between(Instant.EPOCH, time));
     }

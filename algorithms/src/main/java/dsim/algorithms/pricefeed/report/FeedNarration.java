@@ -12,7 +12,7 @@ import dsim.algorithms.pricefeed.protocol.FeedObservation.SubscriptionRefused;
 import dsim.document.Numbers;
 import java.util.stream.Collectors;
 
-/** Describes a run of a price feed. */
+/// Describes a run of a price feed.
 public final class FeedNarration {
     private static final int DIGITS = 6;
 

@@ -16,7 +16,7 @@ import dsim.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Says so if a run ends before the feed's script does, because the remaining quotes were then never searched. */
+/// Says so if a run ends before the feed's script does, because the remaining quotes were then never searched.
 public final class UnfinishedScript implements ReportObserver, StateSink {
 
     private final Deployment<FeedConfig> run;

@@ -19,20 +19,18 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/**
- * The wire format of the price feed. Each message is one datagram; feeds decode requests, subscribers decode quotes.
- *
- * <p>A request is an IPv4 address and a port in 6 bytes; further bytes are ignored. Quotes are 1 to
- * {@value Quotes#MOST} records of 32 bytes; nothing in them names their {@link Layout}. A malformed record is skipped;
- * a datagram of another length is malformed as a whole.
- *
- * <p>For each datagram, the detector chooses the layout that gives more valid records, and it drops the invalid
- * records. A valid record contains a positive, finite price, two different currency codes of three capital letters, and
- * a time no later than the year 2262.
- *
- * @param isFeed whether this is the end of the feed
- * @param layout of the quotes; empty, for a subscriber: each datagram is decoded in the layout that yields more quotes
- */
+/// The wire format of the price feed. Each message is one datagram; feeds decode requests, subscribers decode quotes.
+///
+/// A request is an IPv4 address and a port in 6 bytes; further bytes are ignored. Quotes are 1 to {@value Quotes#MOST}
+/// records of 32 bytes; nothing in them names their [Layout]. A malformed record is skipped; a datagram of another
+/// length is malformed as a whole.
+///
+/// For each datagram, the detector chooses the layout that gives more valid records, and it drops the invalid records.
+/// A valid record contains a positive, finite price, two different currency codes of three capital letters, and a time
+/// no later than the year 2262.
+///
+/// @param isFeed whether this is the end of the feed
+/// @param layout of the quotes; empty, for a subscriber: each datagram is decoded in the layout that yields more quotes
 public record FeedWire(boolean isFeed, Optional<Layout> layout) implements Transport<FeedMessage> {
 
     private static final int REQUEST = 6;
@@ -44,12 +42,12 @@ public record FeedWire(boolean isFeed, Optional<Layout> layout) implements Trans
         }
     }
 
-    /** The end of a feed that publishes in a layout. */
+    /// The end of a feed that publishes in a layout.
     public static FeedWire ofFeed(Layout layout) {
         return new FeedWire(true, Optional.of(layout));
     }
 
-    /** The end of a subscriber that accepts one layout, or both. */
+    /// The end of a subscriber that accepts one layout, or both.
     public static FeedWire ofSubscriber(Optional<Layout> layout) {
         return new FeedWire(false, layout);
     }

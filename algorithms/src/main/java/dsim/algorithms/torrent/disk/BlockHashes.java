@@ -9,15 +9,13 @@ import java.io.IOException;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 
-/**
- * The hashes of the blocks that a download may overwrite, because it has written them. The torrent's own hashes cover
- * only whole pieces, so they cannot tell an unfinished piece from a user's work.
- *
- * <p>The hashes are in a hidden file, with eight bytes for each block. It exists only while the download is unfinished.
- */
+/// The hashes of the blocks that a download may overwrite, because it has written them. The torrent's own hashes cover
+/// only whole pieces, so they cannot tell an unfinished piece from a user's work.
+///
+/// The hashes are in a hidden file, with eight bytes for each block. It exists only while the download is unfinished.
 final class BlockHashes {
 
-    /** Invalidates the hashes of release 0.11.0, which may belong to a user's blocks. */
+    /// Invalidates the hashes of release 0.11.0, which may belong to a user's blocks.
     private static final long SALT = 1;
 
     private final TargetFolder folder;

@@ -13,11 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Keeps a download from destroying files that already have its names. Before the download's first change, each file is
- * copied unless it contains only valid pieces, blocks that an interrupted download has written, and the blocks of zeros
- * between them.
- */
+/// Keeps a download from destroying files that already have its names. Before the download's first change, each file is
+/// copied unless it contains only valid pieces, blocks that an interrupted download has written, and the blocks of
+/// zeros between them.
 final class ExistingFiles {
 
     private record Block(int piece, int begin, int length) {}
@@ -30,7 +28,7 @@ final class ExistingFiles {
     private volatile ImmutableList<KeptCopy> copies = ImmutableList.of();
     private boolean isTakenOver;
 
-    /** Guards the files in a folder. The caller keeps the set of valid pieces up to date. */
+    /// Guards the files in a folder. The caller keeps the set of valid pieces up to date.
     ExistingFiles(Metainfo metainfo, TargetFolder folder, JoinedFiles joined, PieceSet valid) {
         this.metainfo = metainfo;
         this.folder = folder;
@@ -48,16 +46,14 @@ final class ExistingFiles {
         hashes.put(piece, begin, block);
     }
 
-    /** Ends a download whose pieces are all valid. Even if it wrote nothing, a file may be too long. */
+    /// Ends a download whose pieces are all valid. Even if it wrote nothing, a file may be too long.
     void finish() throws IOException {
         takeOver();
         hashes.delete();
     }
 
-    /**
-     * Makes the copies, cuts the files that are too long, and fills the copied blocks with zeros. So any foreign block
-     * that a later run finds is new or restored, and needs a copy.
-     */
+    /// Makes the copies, cuts the files that are too long, and fills the copied blocks with zeros. So any foreign block
+    /// that a later run finds is new or restored, and needs a copy.
     private void takeOver() throws IOException {
         if (isTakenOver) {
             return;

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The files of a torrent as one sequence of bytes, in which a piece may span several files. */
+/// The files of a torrent as one sequence of bytes, in which a piece may span several files.
 final class JoinedFiles {
 
     private final TargetFolder folder;
     private final int pieceLength;
 
-    /** The files that are not empty, by their offsets in the sequence. */
+    /// The files that are not empty, by their offsets in the sequence.
     private final NavigableMap<Long, FileEntry> files = new TreeMap<>();
 
     JoinedFiles(Metainfo metainfo, TargetFolder folder) {
@@ -32,12 +32,12 @@ final class JoinedFiles {
         }
     }
 
-    /** Fills a buffer, and returns whether the files contain all its bytes. */
+    /// Fills a buffer, and returns whether the files contain all its bytes.
     boolean read(int piece, int begin, ByteBuffer bytes) throws IOException {
         return transfer(offset(piece, begin), bytes, FileChannel::read);
     }
 
-    /** Reads a block, with zeros where a file is too short. */
+    /// Reads a block, with zeros where a file is too short.
     byte[] readPadded(int piece, int begin, int length) throws IOException {
         ByteBuffer block = ByteBuffer.allocate(length);
         transfer(offset(piece, begin), block, (file, bytes, position) -> {
@@ -51,7 +51,7 @@ final class JoinedFiles {
         transfer(offset(piece, begin), ByteBuffer.wrap(block), FileChannel::write);
     }
 
-    /** The files to which the bytes of a block belong. */
+    /// The files to which the bytes of a block belong.
     Collection<FileEntry> filesOf(int piece, int begin, int length) {
         long offset = offset(piece, begin);
         return files.subMap(files.floorKey(offset), offset + length).values();
@@ -67,16 +67,14 @@ final class JoinedFiles {
         return count;
     }
 
-    /** Reads or writes at a position of a file. */
+    /// Reads or writes at a position of a file.
     private interface Access {
         int transfer(FileChannel file, ByteBuffer bytes, long position) throws IOException;
     }
 
-    /**
-     * Reads or writes bytes of the concatenated files.
-     *
-     * @return whether the files have all of them
-     */
+    /// Reads or writes bytes of the concatenated files.
+    ///
+    /// @return whether the files have all of them
     private boolean transfer(long offset, ByteBuffer bytes, Access access) throws IOException {
         int end = bytes.limit();
         long at = offset;

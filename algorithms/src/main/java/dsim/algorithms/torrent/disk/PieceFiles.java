@@ -25,10 +25,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The pieces of a torrent in the files of a folder. A piece counts as stored once its hash was verified. All hashes are
- * verified when the storage is opened, so after a crash, the pieces that were complete are valid.
- */
+/// The pieces of a torrent in the files of a folder. A piece counts as stored once its hash was verified. All hashes
+/// are verified when the storage is opened, so after a crash, the pieces that were complete are valid.
 public final class PieceFiles implements CopyingStorage<TorrentMessage> {
 
     private final Metainfo metainfo;
@@ -38,10 +36,10 @@ public final class PieceFiles implements CopyingStorage<TorrentMessage> {
     private final ExistingFiles existing;
     private final PieceSet stored;
 
-    /** The lengths of the blocks that are written, by their offsets in pieces that are not stored. */
+    /// The lengths of the blocks that are written, by their offsets in pieces that are not stored.
     private final Map<Integer, Map<Integer, Integer>> written = new HashMap<>();
 
-    /** Holds a piece while it is verified. */
+    /// Holds a piece while it is verified.
     private final byte[] piece;
 
     private PieceFiles(Metainfo metainfo, TargetFolder folder) {
@@ -54,22 +52,20 @@ public final class PieceFiles implements CopyingStorage<TorrentMessage> {
         this.existing = new ExistingFiles(metainfo, folder, files, stored);
     }
 
-    /**
-     * Files that are read only.
-     *
-     * @param folder contains the file or the folder of the torrent
-     * @throws IOException if there is no such folder
-     */
+    /// Files that are read only.
+    ///
+    /// @param folder contains the file or the folder of the torrent
+    /// @throws IOException if there is no such folder
     public static PieceFiles reading(Metainfo metainfo, Path folder) throws IOException {
         return new PieceFiles(metainfo, new TargetFolder(folder, false));
     }
 
-    /** Files that are created where they are missing. */
+    /// Files that are created where they are missing.
     public static PieceFiles writing(Metainfo metainfo, Path folder) throws IOException {
         return new PieceFiles(metainfo, new TargetFolder(folder, true));
     }
 
-    /** @throws UncheckedIOException if a file cannot be read or written */
+    /// @throws UncheckedIOException if a file cannot be read or written
     @Override
     public Optional<TorrentMessage> handle(TorrentMessage request) {
         try {

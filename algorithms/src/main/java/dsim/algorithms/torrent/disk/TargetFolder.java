@@ -8,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -20,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Opens the files of a torrent below a folder, and keeps the most recently used ones open. */
+/// Opens the files of a torrent below a folder, and keeps the most recently used ones open.
 final class TargetFolder {
 
     private static final int OPEN_MAX = 64;
@@ -30,36 +29,32 @@ final class TargetFolder {
     private static final ImmutableSet<OpenOption> WRITING = ImmutableSet.of(
             StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE, LinkOption.NOFOLLOW_LINKS);
 
-    /** Names that Windows takes for a drive, a stream, a device, or another name. */
+    /// Names that Windows takes for a drive, a stream, a device, or another name.
     private static final Pattern SPECIAL_ON_WINDOWS =
             Pattern.compile("(?i):|[. ]$|^(?:con|conin\\$|conout\\$|prn|aux|nul|(?:com|lpt)[0-9¹²³]) *(?:\\.|$)");
 
     private final Path root;
     private final boolean isWritable;
 
-    /** The least recently used first. */
+    /// The least recently used first.
     private final Map<FileEntry, FileChannel> open = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** The files that were opened, by their paths without regard to case and composition. */
+    /// The files that were opened, by their paths without regard to case and composition.
     private final Map<String, FileEntry> byFoldedPath = new HashMap<>();
 
-    /**
-     * A folder.
-     *
-     * @param isWritable whether missing files are created
-     * @throws IOException if there is no such folder
-     */
+    /// A folder.
+    ///
+    /// @param isWritable whether missing files are created
+    /// @throws IOException if there is no such folder
     TargetFolder(Path folder, boolean isWritable) throws IOException {
         this.root = folder.toRealPath();
         this.isWritable = isWritable;
     }
 
-    /**
-     * An open file.
-     *
-     * @throws NoSuchFileException if it is missing and the folder is not writable
-     * @throws IOException also if a symbolic link is on its path, or this system cannot give the file its name
-     */
+    /// An open file.
+    ///
+    /// @throws java.nio.file.NoSuchFileException if it is missing and the folder is not writable
+    /// @throws IOException also if a symbolic link is on its path, or this system cannot give the file its name
     FileChannel file(FileEntry entry) throws IOException {
         FileChannel known = open.get(entry);
         if (known != null) {
@@ -92,7 +87,7 @@ final class TargetFolder {
         Files.deleteIfExists(path(entry));
     }
 
-    /** The path of a file. Symbolic links are not followed, since they could lead out of the folder. */
+    /// The path of a file. Symbolic links are not followed, since they could lead out of the folder.
     private Path path(FileEntry entry) throws IOException {
         Path path = root;
         for (String folder : entry.path().subList(0, entry.path().size() - 1)) {
@@ -116,7 +111,7 @@ final class TargetFolder {
         return folder.resolve(name);
     }
 
-    /** On Windows and macOS, paths that differ can be one file. */
+    /// On Windows and macOS, paths that differ can be one file.
     private void requireOwnFile(FileEntry entry) throws IOException {
         String folded =
                 Normalizer.normalize(entry.toString(), Normalizer.Form.NFD).toUpperCase(Locale.ROOT);

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The condition that every node that needs the file has received it. */
+/// The condition that every node that needs the file has received it.
 final class Completion implements Condition, StateSink {
     private final Set<Address> waiting;
     private final int nodes;
@@ -27,10 +27,10 @@ final class Completion implements Condition, StateSink {
 
     private boolean hasSourceRestarted;
 
-    /** Whether the source is a plain server. Unlike peers, its clients do not connect again. */
+    /// Whether the source is a plain server. Unlike peers, its clients do not connect again.
     private final boolean hasServer;
 
-    /** If false, a crashed node need not have the file, provided that some other node has received it. */
+    /// If false, a crashed node need not have the file, provided that some other node has received it.
     private final boolean waitsForCrashed;
 
     Completion(List<Address> sources, List<Address> downloaders, boolean hasServer, boolean waitsForCrashed) {

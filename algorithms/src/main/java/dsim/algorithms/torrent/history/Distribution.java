@@ -11,24 +11,20 @@ import dsim.network.Bandwidth;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * The distribution of a file to many nodes, with what limits it: sizes and bandwidths.
- *
- * @param parties the nodes, at least one of which has the file
- * @param hasServer whether the nodes are a plain server and its clients, and not a swarm
- */
+/// The distribution of a file to many nodes, with what limits it: sizes and bandwidths.
+///
+/// @param parties the nodes, at least one of which has the file
+/// @param hasServer whether the nodes are a plain server and its clients, and not a swarm
 public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolean hasServer) {
 
     private static final double BITS = 8;
 
-    /**
-     * Nodes with the same bandwidth.
-     *
-     * @param hasFile whether they have the file at the start
-     * @param isUploading whether they upload to others
-     * @param up bits per second of each node; infinite if unlimited
-     * @param down bits per second of each node; infinite if unlimited
-     */
+    /// Nodes with the same bandwidth.
+    ///
+    /// @param hasFile whether they have the file at the start
+    /// @param isUploading whether they upload to others
+    /// @param up bits per second of each node; infinite if unlimited
+    /// @param down bits per second of each node; infinite if unlimited
     public record Party(
             String name, ImmutableList<Address> nodes, boolean hasFile, boolean isUploading, double up, double down) {
 
@@ -79,17 +75,17 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
         return BITS * torrent.length();
     }
 
-    /** The time for which a piece occupies an uplink, in seconds. */
+    /// The time for which a piece occupies an uplink, in seconds.
     double pieceSeconds(double bitsPerSecond) {
         return BITS * torrent.pieceLength() / bitsPerSecond;
     }
 
-    /** The number of nodes that need the file. */
+    /// The number of nodes that need the file.
     public int downloaders() {
         return nodes(party -> !party.hasFile()).size();
     }
 
-    /** The total upload bandwidth of the nodes that have the file at the start. */
+    /// The total upload bandwidth of the nodes that have the file at the start.
     double sourceRate() {
         return parties.stream()
                 .filter(Party::hasFile)
@@ -109,33 +105,28 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
-    /**
-     * The time in which a server alone reaches all nodes at the earliest: {@code max(N F / u_s, F / d_min)}, in
-     * seconds.
-     */
+    /// The time in which a server alone reaches all nodes at the earliest: `max(N F / u_s, F / d_min)`, in seconds.
     public double serverBound() {
         return Math.max(downloaders() * bits() / sourceRate(), bits() / slowestDownload());
     }
 
-    /**
-     * The time in which peers reach all nodes at the earliest: {@code max(F / u_s, F / d_min, N F / (u_s + sum of
-     * u_i))}, in seconds. If only the source uploads, this is {@link #serverBound}.
-     */
+    /// The time in which peers reach all nodes at the earliest: `max(F / u_s, F / d_min, N F / (u_s + sum of u_i))`, in
+    /// seconds. If only the source uploads, this is [#serverBound].
     public double peerBound() {
         return Math.max(earliest(downloaders()), bits() / slowestDownload());
     }
 
-    /** The time at which some number of nodes can have the file at the earliest, in seconds. */
+    /// The time at which some number of nodes can have the file at the earliest, in seconds.
     double earliest(int nodes) {
         return Math.max(bits() / sourceRate(), nodes * bits() / totalRate());
     }
 
-    /** Whether every node that needs the file has received it. */
+    /// Whether every node that needs the file has received it.
     public Condition isComplete() {
         return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()), hasServer, true);
     }
 
-    /** Whether the file has reached some node, and all other nodes that need it and have not crashed. */
+    /// Whether the file has reached some node, and all other nodes that need it and have not crashed.
     public Condition isCompleteWhereRunning() {
         return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()), hasServer, false);
     }

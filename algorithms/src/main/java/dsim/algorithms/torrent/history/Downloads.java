@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** The downloads of a run: when each node joined, had the whole file and left, and how much it has sent. */
+/// The downloads of a run: when each node joined, had the whole file and left, and how much it has sent.
 public final class Downloads implements MessageSink {
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -33,12 +33,12 @@ public final class Downloads implements MessageSink {
         private final boolean hasFile;
         private final boolean isFreeRider;
 
-        /** When it received the last piece, in nanoseconds since the run began. */
+        /// When it received the last piece, in nanoseconds since the run began.
         private long completedAt = NEVER;
 
         private long leftAt = NEVER;
 
-        /** The bytes of pieces that others have received from it. */
+        /// The bytes of pieces that others have received from it.
         private long sent;
 
         private Member(long joinedAt, boolean hasFile, boolean isFreeRider) {
@@ -55,37 +55,33 @@ public final class Downloads implements MessageSink {
             return sent;
         }
 
-        /** Whether it has joined without the file, and has it now. */
+        /// Whether it has joined without the file, and has it now.
         public boolean isComplete() {
             return completedAt != NEVER;
         }
 
-        /** The time from joining to the last piece. */
+        /// The time from joining to the last piece.
         public double seconds() {
             return Numbers.inSeconds(completedAt - joinedAt);
         }
 
-        /** How long it was there until a time. */
+        /// How long it was there until a time.
         public double presence(long untilNanos) {
             return Numbers.inSeconds(Math.max(0, Math.min(leftAt, untilNanos) - joinedAt));
         }
     }
 
-    /**
-     * The members, by host name alone. A peer is known by the address of its socket, whose port differs from the node's
-     * port.
-     */
+    /// The members, by host name alone. A peer is known by the address of its socket, whose port differs from the
+    /// node's port.
     private final Map<String, Member> members = new LinkedHashMap<>();
 
-    /** The running nodes that still download. */
+    /// The running nodes that still download.
     private final Set<Address> unfinished = new LinkedHashSet<>();
 
     private final Map<ByteString, Address> nodesByPeerId = new HashMap<>();
 
-    /**
-     * The node behind each connection that a live peer has accepted. The address of such a connection does not name its
-     * node.
-     */
+    /// The node behind each connection that a live peer has accepted. The address of such a connection does not name
+    /// its node.
     private final Map<Address, Address> callers = new HashMap<>();
 
     private long lastCompletedAt;
@@ -131,7 +127,7 @@ public final class Downloads implements MessageSink {
         }
     }
 
-    /** A download lasts from the first join until the node first has the file, however often the node restarts. */
+    /// A download lasts from the first join until the node first has the file, however often the node restarts.
     private void onJoined(TraceEvent event, Joined joined) {
         Member member = members.computeIfAbsent(
                 event.node().host(), _ -> new Member(event.timeNanos(), joined.missing() == 0, joined.isFreeRider()));
@@ -151,7 +147,7 @@ public final class Downloads implements MessageSink {
         }
     }
 
-    /** The nodes of a group that have joined. */
+    /// The nodes of a group that have joined.
     public List<Member> members(List<Address> group) {
         return group.stream()
                 .map(Address::host)
@@ -160,7 +156,7 @@ public final class Downloads implements MessageSink {
                 .toList();
     }
 
-    /** The download times of some nodes. A node that lacks the whole file is left out. */
+    /// The download times of some nodes. A node that lacks the whole file is left out.
     public DoubleSummaryStatistics seconds(List<Address> nodes) {
         return members(nodes).stream()
                 .filter(Member::isComplete)
@@ -168,10 +164,8 @@ public final class Downloads implements MessageSink {
                 .summaryStatistics();
     }
 
-    /**
-     * When the last node so far had the whole file, in seconds since the run began. Each group that needs the file has
-     * a part, which is NaN while one of the group's running nodes lacks the file.
-     */
+    /// When the last node so far had the whole file, in seconds since the run began. Each group that needs the file has
+    /// a part, which is NaN while one of the group's running nodes lacks the file.
     public Measurement distributionTime(List<Distribution.Party> parties) {
         ImmutableMap<String, Double> parts = parties.stream()
                 .filter(party -> !party.hasFile())
@@ -194,13 +188,13 @@ public final class Downloads implements MessageSink {
                 .orElse(Double.NaN);
     }
 
-    /** The number of nodes that have received the whole file. */
+    /// The number of nodes that have received the whole file.
     public Measurement completed() {
         return Measurement.of(members.size(), (double)
                 members.values().stream().filter(Member::isComplete).count());
     }
 
-    /** The mean time from joining to the last piece, of all nodes and by what they contribute. */
+    /// The mean time from joining to the last piece, of all nodes and by what they contribute.
     public Measurement downloadTime() {
         ImmutableMap.Builder<String, Double> parts = ImmutableMap.builder();
         if (members.values().stream().anyMatch(each -> each.isFreeRider)) {
@@ -214,7 +208,7 @@ public final class Downloads implements MessageSink {
                         .without(unfinished);
     }
 
-    /** How much longer nodes that upload nothing need than the others. */
+    /// How much longer nodes that upload nothing need than the others.
     public Measurement slowdown() {
         double slowdown = mean(each -> each.isFreeRider) / mean(each -> !each.isFreeRider);
         return Double.isNaN(slowdown)
@@ -222,15 +216,13 @@ public final class Downloads implements MessageSink {
                 : Measurement.of(members.size(), slowdown).without(unfinished);
     }
 
-    /** The mean number of nodes that download, in the second half of the time in which nodes join. */
+    /// The mean number of nodes that download, in the second half of the time in which nodes join.
     public Measurement downloading() {
         return population(member -> member.joinedAt, member -> Math.min(member.completedAt, member.leftAt));
     }
 
-    /**
-     * The mean number of nodes that have received the file and not left, in the second half of the time in which nodes
-     * join.
-     */
+    /// The mean number of nodes that have received the file and not left, in the second half of the time in which nodes
+    /// join.
     public Measurement seeding() {
         return population(member -> member.completedAt, member -> member.leftAt);
     }

@@ -14,11 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * No node has the file earlier than the bandwidths allow: each bit passes an uplink of the source, the downlink of the
- * node, and for each complete node some uplink. These are the textbook's lower bounds, checked at every completed
- * download.
- */
+/// No node has the file earlier than the bandwidths allow: each bit passes an uplink of the source, the downlink of the
+/// node, and for each complete node some uplink. These are the textbook's lower bounds, checked at every completed
+/// download.
 public final class LowerBound implements Condition, StateSink {
 
     private final Distribution distribution;

@@ -15,15 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Every piece is stored by at least one peer that is present. True until the first peer with the whole file has joined.
- */
+/// Every piece is stored by at least one peer that is present. True until the first peer with the whole file has
+/// joined.
 public final class NoPieceLost implements Condition, StateSink {
 
     private final Map<Address, PieceSet> stored = new HashMap<>();
     private final Set<Address> present = new HashSet<>();
 
-    /** For each piece, the number of present peers that have it. */
+    /// For each piece, the number of present peers that have it.
     private final int[] copies;
 
     private int lost;

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The predictions of theory for the distribution of a file. The README of the folder names the sources. */
+/// The predictions of theory for the distribution of a file. The README of the folder names the sources.
 public final class SwarmTheory {
 
     private SwarmTheory() {}
@@ -30,7 +30,7 @@ public final class SwarmTheory {
         return () -> statements(run, downloads);
     }
 
-    /** Whether all downloads are complete. The bounds apply to the last download only. */
+    /// Whether all downloads are complete. The bounds apply to the last download only.
     private static boolean isComplete(Distribution distribution, Downloads downloads) {
         return downloads.completed().value().orElse(0) == distribution.downloaders();
     }
@@ -66,9 +66,8 @@ public final class SwarmTheory {
                 && Double.isFinite(distribution.sourceRate());
     }
 
-    /**
-     * Mundinger, Weber and Weiss: valid if one source and all others upload at the same rate, and all pieces are whole.
-     */
+    /// Mundinger, Weber and Weiss: valid if one source and all others upload at the same rate, and all pieces are
+    /// whole.
     private static Optional<String> rounds(Distribution distribution) {
         double rate = distribution.sourceRate();
         boolean isEqual = distribution.parties().stream().allMatch(party -> party.isUploading() && party.up() == rate);
@@ -84,10 +83,8 @@ public final class SwarmTheory {
                 : Optional.empty();
     }
 
-    /**
-     * The least number of rounds in which nodes with equal uplinks distribute the pieces, one piece per uplink and
-     * round.
-     */
+    /// The least number of rounds in which nodes with equal uplinks distribute the pieces, one piece per uplink and
+    /// round.
     static int roundsAtLeast(Distribution distribution) {
         int log2 = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(distribution.downloaders());
         return distribution.torrent().pieces() + log2;
@@ -98,23 +95,19 @@ public final class SwarmTheory {
         return String.format(Locale.ROOT, format, arguments);
     }
 
-    /**
-     * The steady state of a swarm that peers join and leave, by the fluid model of Qiu and Srikant.
-     *
-     * @param arrivals λ, peers per second
-     * @param departures γ, per second: the rate at which a complete peer leaves
-     * @param upload μ, files per second
-     * @param download c, files per second
-     */
+    /// The steady state of a swarm that peers join and leave, by the fluid model of Qiu and Srikant.
+    ///
+    /// @param arrivals λ, peers per second
+    /// @param departures γ, per second: the rate at which a complete peer leaves
+    /// @param upload μ, files per second
+    /// @param download c, files per second
     record SteadyState(double arrivals, double departures, double upload, double download) {
 
-        /** How many times longer than the life of a peer arrivals must last, so that a steady state exists. */
+        /// How many times longer than the life of a peer arrivals must last, so that a steady state exists.
         private static final int LIVES_MIN = 5;
 
-        /**
-         * The steady state of a swarm; empty unless all peers without the file join at random times during several
-         * lives of a peer, upload, and stay for the same time.
-         */
+        /// The steady state of a swarm; empty unless all peers without the file join at random times during several
+        /// lives of a peer, upload, and stay for the same time.
         static Optional<SteadyState> of(Deployment<SwarmConfig> run, Distribution distribution) {
             ImmutableList<SwarmConfig> joining = run.groups().stream()
                     .map(group -> group.config())
@@ -145,25 +138,23 @@ public final class SwarmTheory {
             return steady.isReachedIn(seconds) ? Optional.of(steady) : Optional.empty();
         }
 
-        /** Whether arrivals that last so long lead to this state. */
+        /// Whether arrivals that last so long lead to this state.
         boolean isReachedIn(double seconds) {
             return seconds >= LIVES_MIN * (downloadSeconds() + 1 / departures);
         }
 
-        /**
-         * The mean download time T = 1/β in seconds, where all peers have pieces for each other (η = 1) and no peer
-         * gives up.
-         */
+        /// The mean download time T = 1/β in seconds, where all peers have pieces for each other (η = 1) and no peer
+        /// gives up.
         double downloadSeconds() {
             return Math.max(1 / download, 1 / upload - 1 / departures);
         }
 
-        /** The mean number of peers that download. */
+        /// The mean number of peers that download.
         double downloaders() {
             return arrivals * downloadSeconds();
         }
 
-        /** The mean number of peers that have the file and stay. */
+        /// The mean number of peers that have the file and stay.
         double seeds() {
             return arrivals / departures;
         }

@@ -8,7 +8,7 @@ import dsim.algorithms.torrent.protocol.PeerConfig;
 import dsim.algorithms.torrent.protocol.TrackerTier;
 import java.util.Optional;
 
-/** A peer that exchanges the content of a torrent file. */
+/// A peer that exchanges the content of a torrent file.
 record ClientConfig(
         @Param(
                 value = "info-hash, size, piece size and tracker of the torrent",
@@ -25,14 +25,13 @@ record ClientConfig(
 
         PeerConfig peer) {
 
-    /**
-     * A simulated tracker is asked every few seconds, so only the lists of a torrent file's trackers are worth keeping.
-     */
+    /// A simulated tracker is asked every few seconds, so only the lists of a torrent file's trackers are worth
+    /// keeping.
     boolean keepsLists() {
         return redial && trackers.isPresent();
     }
 
-    /** The tiers, unless the peer is given a tracker that differs from its torrent's tracker. */
+    /// The tiers, unless the peer is given a tracker that differs from its torrent's tracker.
     ImmutableList<TrackerTier> tiers() {
         boolean usesTorrentsTracker = peer.tracker().equals(torrent.tracker().address());
         return usesTorrentsTracker ? trackers.orElse(ImmutableList.of()) : ImmutableList.of();

@@ -12,10 +12,10 @@ import dsim.algorithms.torrent.wire.TorrentTransport;
 import dsim.codec.Deadlines;
 import java.time.Duration;
 
-/** {@code run: torrent-client}. */
+/// `run: torrent-client`.
 public final class TorrentClient {
 
-    /** Other clients are silent for up to 2 minutes. */
+    /// Other clients are silent for up to 2 minutes.
     private static final Deadlines DEADLINES = Deadlines.DEFAULT.withIdle(Duration.ofMinutes(3));
 
     private TorrentClient() {}
@@ -66,7 +66,7 @@ public final class TorrentClient {
                 .build();
     }
 
-    /** Some clients serve their requests only twice a second, and some hang up at a second bitfield. */
+    /// Some clients serve their requests only twice a second, and some hang up at a second bitfield.
     private static <O extends Record> LiveMode.Builder<ClientConfig, TorrentMessage, O> amongClients(
             LiveMode.Builder<ClientConfig, TorrentMessage, O> mode) {
         return mode.byDefault("pipeline", "128").byDefault("have-to", "all");

@@ -16,11 +16,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * {@code torrent-make}: writes a torrent file.
- *
- * @param source is read completely
- */
+/// `torrent-make`: writes a torrent file.
+///
+/// @param source is read completely
 public record TorrentMake(
         @Param(value = "file or folder to be exchanged", position = 1, label = "FILE|DIR")
         String source,

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
 
-/** The arguments of the commands that exchange the files of a torrent. */
+/// The arguments of the commands that exchange the files of a torrent.
 final class TorrentOptions {
 
     record Fetch(

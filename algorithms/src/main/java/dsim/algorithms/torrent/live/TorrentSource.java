@@ -6,19 +6,15 @@ import dsim.algorithms.torrent.protocol.Torrent;
 import dsim.algorithms.torrent.protocol.TrackerUrl;
 import java.util.List;
 
-/**
- * The parts of a torrent file that a peer needs. Written as info-hash, size, piece size and URL, such as
- * {@code 0fcecd584398809e723082fc7f2bdece189570f3 20 16384 http://127.0.0.1:6969/announce}.
- *
- * @param tracker where peers are announced
- */
+/// The parts of a torrent file that a peer needs. Written as info-hash, size, piece size and URL, such as
+/// `0fcecd584398809e723082fc7f2bdece189570f3 20 16384 http://127.0.0.1:6969/announce`.
+///
+/// @param tracker where peers are announced
 record TorrentSource(Torrent torrent, TrackerUrl tracker) {
 
-    /**
-     * Reads the notation above.
-     *
-     * @throws IllegalArgumentException if the text is not of that form
-     */
+    /// Reads the notation above.
+    ///
+    /// @throws IllegalArgumentException if the text is not of that form
     public static TorrentSource parse(String text) {
         List<String> words = Splitter.on(' ').splitToList(text);
         if (words.size() != 4) {

@@ -12,21 +12,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The trackers that a command uses for a torrent file.
- *
- * @param tiers at least one
- * @param note names the parts of the torrent that are not supported, if there are any
- */
+/// The trackers that a command uses for a torrent file.
+///
+/// @param tiers at least one
+/// @param note names the parts of the torrent that are not supported, if there are any
 record Trackers(ImmutableList<TrackerTier> tiers, Optional<String> note) {
 
-    /**
-     * Chooses the trackers.
-     *
-     * @param given a tracker that replaces the torrent's trackers: a URL, or {@code HOST:PORT} for the path of the
-     *     torrent's tracker
-     * @throws IllegalArgumentException if there is none
-     */
+    /// Chooses the trackers.
+    ///
+    /// @param given a tracker that replaces the torrent's trackers: a URL, or `HOST:PORT` for the path of the torrent's
+    ///     tracker
+    /// @throws IllegalArgumentException if there is none
     static Trackers of(Metainfo metainfo, Optional<String> given) {
         Set<String> unsupported = new LinkedHashSet<>(metainfo.ignored());
         List<TrackerTier> tiers = new ArrayList<>();

@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Describes a transfer: the peers, and what goes wrong. */
+/// Describes a transfer: the peers, and what goes wrong.
 final class TransferNarration implements Function<TraceEvent, Optional<String>> {
 
-    /** The part of a peer id that names the client, such as {@code -TR3000-}. */
+    /// The part of a peer id that names the client, such as `-TR3000-`.
     private static final int CLIENT_LENGTH = 8;
 
     private final Set<String> trackers = new HashSet<>();

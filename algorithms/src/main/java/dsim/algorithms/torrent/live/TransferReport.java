@@ -28,10 +28,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** Shows the progress of a transfer, and ends the run when the peer leaves. */
+/// Shows the progress of a transfer, and ends the run when the peer leaves.
 final class TransferReport implements LiveObserver {
 
-    /** The rate counts the pieces that were completed in this time, or the blocks that a complete peer has sent. */
+    /// The rate counts the pieces that were completed in this time, or the blocks that a complete peer has sent.
     private static final long WINDOW_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final double MEGA = 1e6;
@@ -56,16 +56,14 @@ final class TransferReport implements LiveObserver {
     private boolean hasMetAnybody;
     private boolean hasMetPeer;
 
-    /** The tracker that was asked last. */
+    /// The tracker that was asked last.
     private TrackerUrl tracker;
 
     private Optional<String> trackerProblem = Optional.of(SILENT);
 
-    /**
-     * Follows a transfer.
-     *
-     * @param place the name and the folder of the files, in words
-     */
+    /// Follows a transfer.
+    ///
+    /// @param place the name and the folder of the files, in words
     TransferReport(TorrentSource source, Optional<String> note, String place) {
         this.place = place;
         this.note = note;

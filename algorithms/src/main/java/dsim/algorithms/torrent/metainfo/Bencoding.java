@@ -13,12 +13,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The encoding of BEP 3. An integer is a {@code Long}, a byte string a {@link ByteString}, a list an
- * {@code ImmutableList}, and a dictionary a {@link Dictionary}.
- *
- * <p>Keys are written in sorted order, as BEP 3 demands. They are read in any order, as other clients read them.
- */
+/// The encoding of BEP 3. An integer is a `Long`, a byte string a [ByteString], a list an `ImmutableList`, and a
+/// dictionary a [Dictionary].
+///
+/// Keys are written in sorted order, as BEP 3 demands. They are read in any order, as other clients read them.
 public final class Bencoding {
 
     private static final int DEPTH_MAX = 32;
@@ -32,11 +30,9 @@ public final class Bencoding {
         this.in = in;
     }
 
-    /**
-     * Reads a dictionary that fills the whole input, apart from white space at the end.
-     *
-     * @throws MalformedMessageException if the bytes are not the encoding of a dictionary
-     */
+    /// Reads a dictionary that fills the whole input, apart from white space at the end.
+    ///
+    /// @throws MalformedMessageException if the bytes are not the encoding of a dictionary
     public static Dictionary dictionary(ByteString bytes) throws MalformedMessageException {
         ByteSource in = ByteSource.of(bytes.toByteArray());
         Object value = new Bencoding(in, true).value(in.takeByte(), 0);
@@ -47,7 +43,7 @@ public final class Bencoding {
         return asDictionary(value);
     }
 
-    /** The original bytes of a key's value. The input must be a {@link #dictionary(ByteString)} with that key. */
+    /// The original bytes of a key's value. The input must be a [#dictionary(ByteString)] with that key.
     static byte[] bytesOf(String key, ByteString dictionary) throws MalformedMessageException {
         byte[] bytes = dictionary.toByteArray();
         ByteSource in = ByteSource.of(bytes);
@@ -61,10 +57,8 @@ public final class Bencoding {
         return Arrays.copyOfRange(bytes, from, in.position());
     }
 
-    /**
-     * Reads a dictionary on which no hash depends: repeated keys, numbers with leading zeros, and anything after its
-     * end.
-     */
+    /// Reads a dictionary on which no hash depends: repeated keys, numbers with leading zeros, and anything after its
+    /// end.
     public static Dictionary looseDictionary(ByteString bytes) throws MalformedMessageException {
         ByteSource in = ByteSource.of(bytes.toByteArray());
         return asDictionary(new Bencoding(in, false).value(in.takeByte(), 0));
@@ -118,7 +112,7 @@ public final class Bencoding {
         return ByteString.of(in.takeBytes((int) size));
     }
 
-    /** Reads a number and the character after it. */
+    /// Reads a number and the character after it.
     private long number(byte first, char end) throws MalformedMessageException {
         int from = in.position() - 1;
         StringBuilder digits = new StringBuilder();
@@ -139,11 +133,9 @@ public final class Bencoding {
         throw new MalformedMessageException("byte " + from + " does not begin a canonical number of at most 64 bits");
     }
 
-    /**
-     * Writes a value.
-     *
-     * @throws IllegalArgumentException if it has another type than those above
-     */
+    /// Writes a value.
+    ///
+    /// @throws IllegalArgumentException if it has another type than those above
     public static void write(Object value, ByteSink out) {
         if (value instanceof Long number) {
             writeAscii("i" + number + "e", out);
@@ -166,7 +158,7 @@ public final class Bencoding {
         }
     }
 
-    /** Writes each character as one byte. */
+    /// Writes each character as one byte.
     private static void writeAscii(String text, ByteSink out) {
         out.putBytes(text.getBytes(StandardCharsets.ISO_8859_1));
     }

@@ -10,11 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A bencoded dictionary.
- *
- * @param entries the values by their keys, in which each character is one byte
- */
+/// A bencoded dictionary.
+///
+/// @param entries the values by their keys, in which each character is one byte
 public record Dictionary(ImmutableSortedMap<String, Object> entries) {
 
     public boolean has(String key) {
@@ -33,7 +31,7 @@ public record Dictionary(ImmutableSortedMap<String, Object> entries) {
         return value(key, ByteString.class, "a string");
     }
 
-    /** A byte string that is text in UTF-8. */
+    /// A byte string that is text in UTF-8.
     public String text(String key) throws MalformedMessageException {
         return text(key, bytes(key));
     }
@@ -46,7 +44,7 @@ public record Dictionary(ImmutableSortedMap<String, Object> entries) {
         return value(key, ImmutableList.class, "a list");
     }
 
-    /** The value of a key, if there is one of this type. */
+    /// The value of a key, if there is one of this type.
     public <T> Optional<T> find(String key, Class<T> type) {
         return Optional.ofNullable(entries.get(key)).filter(type::isInstance).map(type::cast);
     }
@@ -55,7 +53,7 @@ public record Dictionary(ImmutableSortedMap<String, Object> entries) {
         return cast(key, entries.get(key), type, expected);
     }
 
-    /** A value of a list as text in UTF-8. */
+    /// A value of a list as text in UTF-8.
     static String text(String where, Object value) throws MalformedMessageException {
         byte[] bytes = cast(where, value, ByteString.class, "a string").toByteArray();
         try {

@@ -13,16 +13,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The content of a {@code .torrent} file (BEP 3): which files are exchanged, and the hashes of their pieces.
- *
- * @param trackers the URLs of the trackers in tiers, the preferred tier first (BEP 12); may be empty
- * @param name the name of the file, or of the folder that contains the files
- * @param files the files, whose concatenation is divided into pieces
- * @param hashes the SHA-1 of the pieces, 20 bytes each
- * @param torrent identifies the content; the info-hash is the SHA-1 of the {@code info} dictionary
- * @param ignored what the file has and this program does not support, such as {@code web seeds}
- */
+/// The content of a `.torrent` file (BEP 3): which files are exchanged, and the hashes of their pieces.
+///
+/// @param trackers the URLs of the trackers in tiers, the preferred tier first (BEP 12); may be empty
+/// @param name the name of the file, or of the folder that contains the files
+/// @param files the files, whose concatenation is divided into pieces
+/// @param hashes the SHA-1 of the pieces, 20 bytes each
+/// @param torrent identifies the content; the info-hash is the SHA-1 of the `info` dictionary
+/// @param ignored what the file has and this program does not support, such as `web seeds`
 public record Metainfo(
         ImmutableList<ImmutableList<String>> trackers,
         String name,
@@ -48,14 +46,12 @@ public record Metainfo(
     private static final String ATTRIBUTES = "attr";
     private static final String LINK = "symlink path";
 
-    /**
-     * A file.
-     *
-     * @param path its path below the target folder
-     * @param length its number of bytes
-     * @param isPadding whether it consists of zeros and is not stored (BEP 47), so that the next file begins with a
-     *     piece
-     */
+    /// A file.
+    ///
+    /// @param path its path below the target folder
+    /// @param length its number of bytes
+    /// @param isPadding whether it consists of zeros and is not stored (BEP 47), so that the next file begins with a
+    ///     piece
     public record FileEntry(ImmutableList<String> path, long length, boolean isPadding) {
 
         public FileEntry {
@@ -97,11 +93,9 @@ public record Metainfo(
         checkArgument(paths.stream().noneMatch(folders::contains), "a file and a folder have the same path");
     }
 
-    /**
-     * Reads the content of a {@code .torrent} file.
-     *
-     * @throws IllegalArgumentException if it is invalid; the message is shown to the user
-     */
+    /// Reads the content of a `.torrent` file.
+    ///
+    /// @throws IllegalArgumentException if it is invalid; the message is shown to the user
     public static Metainfo parse(ByteString file) {
         checkArgument(
                 !new String(file.toByteArray(), StandardCharsets.ISO_8859_1).startsWith("magnet:"),
@@ -126,7 +120,7 @@ public record Metainfo(
         }
     }
 
-    /** The single tracker counts only if there are no tiers (BEP 12). */
+    /// The single tracker counts only if there are no tiers (BEP 12).
     private static ImmutableList<ImmutableList<String>> trackers(Dictionary torrent) throws MalformedMessageException {
         List<Object> listed =
                 new ArrayList<>(torrent.has(ANNOUNCE_LIST) ? torrent.list(ANNOUNCE_LIST) : ImmutableList.of());
@@ -183,12 +177,10 @@ public record Metainfo(
         return files.build();
     }
 
-    /**
-     * Whether a piece has the right hash.
-     *
-     * @param bytes an array that begins with the bytes of the piece
-     * @param length the number of its bytes
-     */
+    /// Whether a piece has the right hash.
+    ///
+    /// @param bytes an array that begins with the bytes of the piece
+    /// @param length the number of its bytes
     public boolean isPiece(int piece, byte[] bytes, int length) {
         ByteString hash = Sha1.of(bytes, length);
         for (int i = 0; i < Sha1.SIZE; i++) {

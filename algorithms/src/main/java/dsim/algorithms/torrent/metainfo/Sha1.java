@@ -4,7 +4,7 @@ import dsim.actor.ByteString;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The hash function of BitTorrent. */
+/// The hash function of BitTorrent.
 final class Sha1 {
 
     static final int SIZE = 20;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Makes the content of a {@code .torrent} file. */
+/// Makes the content of a `.torrent` file.
 public final class TorrentFile {
 
     private static final int PIECE_LENGTH_MIN = 1 << 14;
@@ -35,14 +35,12 @@ public final class TorrentFile {
         this.length = sum;
     }
 
-    /**
-     * Reads files and computes the hashes of their pieces.
-     *
-     * @param source a file, or a folder, whose files are included except for symbolic links
-     * @param tracker its URL
-     * @return the content of the torrent file; empty if {@code progress} has ended the computation
-     * @throws IllegalArgumentException if the files cannot be exchanged; the message is shown to the user
-     */
+    /// Reads files and computes the hashes of their pieces.
+    ///
+    /// @param source a file, or a folder, whose files are included except for symbolic links
+    /// @param tracker its URL
+    /// @return the content of the torrent file; empty if `progress` has ended the computation
+    /// @throws IllegalArgumentException if the files cannot be exchanged; the message is shown to the user
     public static Optional<ByteString> of(Path source, String tracker, ProgressListener progress) throws IOException {
         Path root = source.toRealPath();
         boolean isFolder = Files.isDirectory(root);
@@ -89,7 +87,7 @@ public final class TorrentFile {
         return entries.build();
     }
 
-    /** A power of two, so that the number of pieces stays small. */
+    /// A power of two, so that the number of pieces stays small.
     private int pieceLength() {
         int pieceLength = PIECE_LENGTH_MIN;
         while (length / pieceLength > PIECES_USUAL_MAX) {

@@ -3,10 +3,8 @@ package dsim.algorithms.torrent.protocol;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Counts how many connected peers have each piece. It groups the <i>wanted</i> pieces, which are neither stored nor
- * begun, by that count, so that the rarest pieces are found without looking at the others.
- */
+/// Counts how many connected peers have each piece. It groups the _wanted_ pieces, which are neither stored nor begun,
+/// by that count, so that the rarest pieces are found without looking at the others.
 final class Availability {
 
     private final int[] copies;
@@ -25,7 +23,7 @@ final class Availability {
         return copies[piece];
     }
 
-    /** Counts a peer that has a piece (1), or no longer counts it (-1). */
+    /// Counts a peer that has a piece (1), or no longer counts it (-1).
     void add(int piece, int change) {
         if (wanted.contains(piece)) {
             group(copies[piece]).remove(piece);
@@ -48,7 +46,7 @@ final class Availability {
         return wanted;
     }
 
-    /** The wanted pieces that are as rare as the rarest wanted piece of a peer; all if the peer has none of them. */
+    /// The wanted pieces that are as rare as the rarest wanted piece of a peer; all if the peer has none of them.
     PieceSet rarestFor(PieceSet ofPeer) {
         if (wanted.intersects(ofPeer)) {
             for (PieceSet group : wantedByCopies) {

@@ -6,15 +6,13 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Finds the hosts that send wrong data. A piece with a wrong hash convicts its sender if there is one only; otherwise
- * all senders are suspects, and a host is convicted when it was one several times.
- */
+/// Finds the hosts that send wrong data. A piece with a wrong hash convicts its sender if there is one only; otherwise
+/// all senders are suspects, and a host is convicted when it was one several times.
 final class BlockSources {
 
     private static final int SUSPICIONS_MAX = 3;
 
-    /** The hosts that have sent blocks of a piece that is not complete. */
+    /// The hosts that have sent blocks of a piece that is not complete.
     private final Map<Integer, Set<String>> senders = new HashMap<>();
 
     private final Map<String, Integer> suspicions = new HashMap<>();
@@ -23,11 +21,9 @@ final class BlockSources {
         senders.computeIfAbsent(piece, _ -> new LinkedHashSet<>()).add(host);
     }
 
-    /**
-     * A piece is complete.
-     *
-     * @return the hosts that are convicted
-     */
+    /// A piece is complete.
+    ///
+    /// @return the hosts that are convicted
     ImmutableSet<String> finish(int piece, boolean isValid) {
         Set<String> hosts = senders.remove(piece);
         if (isValid || hosts == null) {

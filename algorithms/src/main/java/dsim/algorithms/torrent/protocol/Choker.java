@@ -11,19 +11,17 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/**
- * Tit for tat: decides which peers may download. Regular slots belong to the interested peers that send the most, one
- * more slot to an optimistic choice that rotates. A regular slot without such a peer is another optimistic one.
- */
+/// Tit for tat: decides which peers may download. Regular slots belong to the interested peers that send the most, one
+/// more slot to an optimistic choice that rotates. A regular slot without such a peer is another optimistic one.
 final class Choker {
 
-    /** The number of periods after which the optimistic choice changes. */
+    /// The number of periods after which the optimistic choice changes.
     private static final int ROUNDS = 3;
 
     private final int slots;
     private final Rng random;
 
-    /** The order of optimistic choices, first to last. */
+    /// The order of optimistic choices, first to last.
     private final List<PeerConnection> rotation = new ArrayList<>();
 
     private int round;
@@ -33,9 +31,8 @@ final class Choker {
         this.random = random;
     }
 
-    /**
-     * Adds a connection at a random position of the rotation. The first position is three times as likely as any other.
-     */
+    /// Adds a connection at a random position of the rotation. The first position is three times as likely as any
+    /// other.
     void add(PeerConnection connection) {
         int position = random.below(rotation.size() + 3) - 2;
         rotation.add(Math.max(0, position), connection);
@@ -45,7 +42,7 @@ final class Choker {
         rotation.remove(connection);
     }
 
-    /** Begins a new period, and returns the peers that may download in it. */
+    /// Begins a new period, and returns the peers that may download in it.
     Set<PeerConnection> rechoke(ToLongFunction<PeerConnection> rank, Predicate<PeerConnection> isSnubbing) {
         if (round++ % ROUNDS == 0) {
             rotate();
@@ -67,7 +64,7 @@ final class Choker {
         return chosen;
     }
 
-    /** Puts the first interested peer that is choked at the head. */
+    /// Puts the first interested peer that is choked at the head.
     private void rotate() {
         for (int i = 0; i < rotation.size(); i++) {
             PeerConnection each = rotation.get(i);
@@ -78,7 +75,7 @@ final class Choker {
         }
     }
 
-    /** The peer that gets a slot that is free during a period, if there is one. */
+    /// The peer that gets a slot that is free during a period, if there is one.
     Optional<PeerConnection> nextForFreeSlot(ToLongFunction<PeerConnection> rank) {
         int used = 0;
         PeerConnection best = null;

@@ -21,14 +21,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/**
- * Distribution of a file by a server, which answers every request in the order of arrival. All other nodes are its
- * clients.
- */
+/// Distribution of a file by a server, which answers every request in the order of arrival. All other nodes are its
+/// clients.
 public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Timer> {
 
     public enum Timer {
-        /** The server runs in another process, which may have been started meanwhile. */
+        /// The server runs in another process, which may have been started meanwhile.
         CALL_AGAIN
     }
 
@@ -50,7 +48,7 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
     private final Torrent torrent;
     private final HostContext<TorrentMessage, Timer> context;
 
-    /** The clients for which the storage reads a block, in the order of its answers. */
+    /// The clients for which the storage reads a block, in the order of its answers.
     private final Queue<Address> waiting = new ArrayDeque<>();
 
     private int requested;
@@ -98,7 +96,7 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
         }
     }
 
-    /** On real sockets, a message may name any range of bytes. */
+    /// On real sockets, a message may name any range of bytes.
     private boolean isWholePiece(int piece, int begin, int length) {
         return piece < torrent.pieces() && begin == 0 && length == torrent.lengthOf(piece);
     }

@@ -9,20 +9,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The peers that trackers have listed, and when each may be called again. A public tracker is asked only twice an hour,
- * and many of its peers are gone, so a download has to work through the list by itself. All times are uptimes.
- */
+/// The peers that trackers have listed, and when each may be called again. A public tracker is asked only twice an
+/// hour, and many of its peers are gone, so a download has to work through the list by itself. All times are uptimes.
 final class ListedPeers {
 
     private static final int PEERS_MAX = 2000;
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(80);
 
-    /** The next call to a peer, and the pause after it. The pause doubles with each call that brings no data. */
+    /// The next call to a peer, and the pause after it. The pause doubles with each call that brings no data.
     private record Call(Duration dueAt, Duration pause) {}
 
-    /** The most recently listed peer is last. */
+    /// The most recently listed peer is last.
     private final Map<Address, Call> calls = new LinkedHashMap<>();
 
     void addAll(List<Address> peers) {
@@ -46,7 +44,7 @@ final class ListedPeers {
         calls.computeIfPresent(peer, (_, _) -> new Call(now, FIRST_PAUSE));
     }
 
-    /** The peers that may be called now: first the untried peers, and then the peers that have waited longest. */
+    /// The peers that may be called now: first the untried peers, and then the peers that have waited longest.
     ImmutableList<Address> due(Duration now) {
         return calls.entrySet().stream()
                 .filter(entry -> entry.getValue().dueAt.compareTo(now) <= 0)

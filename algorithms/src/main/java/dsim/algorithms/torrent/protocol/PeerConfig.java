@@ -5,7 +5,7 @@ import dsim.algorithm.Param;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How a peer behaves. */
+/// How a peer behaves.
 public record PeerConfig(
         @Param(value = "the tracker", byDefault = "tracker") Address tracker,
 
@@ -62,15 +62,15 @@ public record PeerConfig(
                 byDefault = "lacking")
         HaveTo haveTo) {
 
-    /** The peers that are told of a new piece. */
+    /// The peers that are told of a new piece.
     public enum HaveTo {
-        /** All connected peers, as BEP 3 says. */
+        /// All connected peers, as BEP 3 says.
         ALL,
-        /** Saves messages in a simulation. Real clients may hang up at the second bitfield. */
+        /// Saves messages in a simulation. Real clients may hang up at the second bitfield.
         LACKING
     }
 
-    /** The longest block that a peer may request. Common clients answer up to 128 KiB. */
+    /// The longest block that a peer may request. Common clients answer up to 128 KiB.
     static final int LONGEST_BLOCK = 512 << 10;
 
     int blockLength() {

@@ -7,26 +7,24 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/**
- * A connection with a peer, and what this side knows about it. Connections begin choked and not interested in both
- * directions.
- */
+/// A connection with a peer, and what this side knows about it. Connections begin choked and not interested in both
+/// directions.
 final class PeerConnection {
 
     final Address peer;
 
-    /** Whether this side has opened the connection. */
+    /// Whether this side has opened the connection.
     final boolean isDialed;
 
     private final Duration createdAt;
     private Duration openedAt;
 
-    /** The id of the peer; empty until its handshake has arrived. */
+    /// The id of the peer; empty until its handshake has arrived.
     private ByteString peerId = ByteString.empty();
 
     PieceSet pieces;
 
-    /** The number of the peer's pieces that this side needs. */
+    /// The number of the peer's pieces that this side needs.
     int needed;
 
     boolean amInterested;
@@ -34,10 +32,10 @@ final class PeerConnection {
     boolean isInterested;
     boolean isChoking = true;
 
-    /** The requests that the peer has not answered. */
+    /// The requests that the peer has not answered.
     final Set<Request> requested = new LinkedHashSet<>();
 
-    /** When the last block arrived, or the connection was opened. */
+    /// When the last block arrived, or the connection was opened.
     Duration lastBlockAt;
 
     Duration lastSentAt;
@@ -70,7 +68,7 @@ final class PeerConnection {
         return peerId.equals(id);
     }
 
-    /** Whether the peer has opened another connection while this one was being opened. */
+    /// Whether the peer has opened another connection while this one was being opened.
     boolean hasCrossed(PeerConnection other) {
         return isDialed && !other.isDialed && other.openedAt.compareTo(createdAt) >= 0;
     }
@@ -83,7 +81,7 @@ final class PeerConnection {
         sent += bytes;
     }
 
-    /** Begins a new period. The download rate is measured over the present period and the one before. */
+    /// Begins a new period. The download rate is measured over the present period and the one before.
     void beginPeriod() {
         receivedBefore = received;
         received = 0;
@@ -93,7 +91,7 @@ final class PeerConnection {
         return received + receivedBefore;
     }
 
-    /** The bytes of all blocks sent to the peer. */
+    /// The bytes of all blocks sent to the peer.
     long sent() {
         return sent;
     }

@@ -21,27 +21,25 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The connections of a {@link SwarmPeer}: whom it calls, whose handshake it accepts, and whom it avoids or bans. */
+/// The connections of a [SwarmPeer]: whom it calls, whose handshake it accepts, and whom it avoids or bans.
 final class PeerConnections {
 
-    /** Client "DS", version 0.1. */
+    /// Client "DS", version 0.1.
     private static final String ID_PREFIX = "-DS0010-";
 
     private static final int ID_LENGTH = 20;
 
-    /** A peer that has closed a connection is dialed again after this time. */
+    /// A peer that has closed a connection is dialed again after this time.
     private static final Duration REDIAL_AFTER = Duration.ofSeconds(10);
 
-    /**
-     * A useless address is dialed again after this time. Examples are this peer's own address and, for a seed, the
-     * address of another seed.
-     */
+    /// A useless address is dialed again after this time. Examples are this peer's own address and, for a seed, the
+    /// address of another seed.
     private static final Duration AVOID_FOR = Duration.ofMinutes(10);
 
-    /** A connection on which neither side wants anything gives way to another listed peer after this time. */
+    /// A connection on which neither side wants anything gives way to another listed peer after this time.
     private static final Duration REPLACE_AFTER = Duration.ofSeconds(10);
 
-    /** Some clients close a connection that is silent for 2 minutes. */
+    /// Some clients close a connection that is silent for 2 minutes.
     private static final Duration KEEP_ALIVE_AFTER = Duration.ofSeconds(90);
 
     private final int connectionsMax;
@@ -51,19 +49,17 @@ final class PeerConnections {
     private final ListedPeers listed = new ListedPeers();
     private final Map<Address, PeerConnection> connections = new LinkedHashMap<>();
 
-    /** Until when an address is not dialed, by uptime. */
+    /// Until when an address is not dialed, by uptime.
     private final Map<Address, Duration> avoided = new HashMap<>();
 
-    /** The hosts that have sent wrong data. */
+    /// The hosts that have sent wrong data.
     private final Set<String> banned = new HashSet<>();
 
     private ByteString peerId = ByteString.empty();
 
-    /**
-     * Begins without connections.
-     *
-     * @param onLost is called when a single connection has ended after its handshake
-     */
+    /// Begins without connections.
+    ///
+    /// @param onLost is called when a single connection has ended after its handshake
     PeerConnections(
             int connectionsMax,
             Torrent torrent,
@@ -75,7 +71,7 @@ final class PeerConnections {
         this.onLost = onLost;
     }
 
-    /** Draws the id by which this peer introduces itself. */
+    /// Draws the id by which this peer introduces itself.
     void drawPeerId() {
         // Every process has the same seed, but its neighbours may still hold a connection with the id of an earlier
         // process.
@@ -91,7 +87,7 @@ final class PeerConnections {
         return peerId;
     }
 
-    /** All connections, oldest first, including the connections that still wait for a handshake. */
+    /// All connections, oldest first, including the connections that still wait for a handshake.
     Collection<PeerConnection> all() {
         return connections.values();
     }
@@ -106,14 +102,14 @@ final class PeerConnections {
         context.send(to.peer, message);
     }
 
-    /** Sends a keep-alive message if a connection has been silent for too long. */
+    /// Sends a keep-alive message if a connection has been silent for too long.
     void keepAlive(PeerConnection connection) {
         if (connection.isOpen() && context.uptime().minus(connection.lastSentAt).compareTo(KEEP_ALIVE_AFTER) >= 0) {
             send(connection, new KeepAlive());
         }
     }
 
-    /** Notes that a peer has sent a block, and so is worth keeping and calling again. */
+    /// Notes that a peer has sent a block, and so is worth keeping and calling again.
     void onBlock(PeerConnection from) {
         from.lastBlockAt = context.uptime();
         listed.onData(from.peer, from.lastBlockAt);
@@ -121,7 +117,7 @@ final class PeerConnections {
 
     // ---- calling peers
 
-    /** Calls a peer, if there is room and the peer is neither connected, avoided nor banned. */
+    /// Calls a peer, if there is room and the peer is neither connected, avoided nor banned.
     void dial(Address peer) {
         if (hasRoomToDial() && mayDial(peer)) {
             listed.onCalled(peer, context.uptime());
@@ -130,7 +126,7 @@ final class PeerConnections {
         }
     }
 
-    /** Keeps the peers that a tracker has listed, to call them later. */
+    /// Keeps the peers that a tracker has listed, to call them later.
     void addListed(List<Address> peers) {
         listed.addAll(peers);
     }
@@ -139,10 +135,8 @@ final class PeerConnections {
         candidates().forEach(this::dial);
     }
 
-    /**
-     * Calls listed peers. If there is no room, they replace the peers that send no handshake or have nothing to
-     * exchange.
-     */
+    /// Calls listed peers. If there is no room, they replace the peers that send no handshake or have nothing to
+    /// exchange.
     void replaceUseless() {
         for (Address candidate : candidates()) {
             if (!hasRoomToDial()) {
@@ -155,7 +149,7 @@ final class PeerConnections {
         }
     }
 
-    /** The listed peers that may be called now. */
+    /// The listed peers that may be called now.
     private List<Address> candidates() {
         return listed.due(context.uptime()).stream().filter(this::mayDial).toList();
     }
@@ -166,7 +160,7 @@ final class PeerConnections {
                 && context.uptime().minus(connection.lastBlockAt).compareTo(REPLACE_AFTER) >= 0;
     }
 
-    /** Whether this peer may open another connection. Half of the connections are reserved for peers that call. */
+    /// Whether this peer may open another connection. Half of the connections are reserved for peers that call.
     private boolean hasRoomToDial() {
         return connections.size() < (connectionsMax + 1) / 2;
     }
@@ -180,7 +174,7 @@ final class PeerConnections {
 
     // ---- handshakes
 
-    /** Returns the connection that a handshake opens. If the handshake is refused, this closes the connection. */
+    /// Returns the connection that a handshake opens. If the handshake is refused, this closes the connection.
     Optional<PeerConnection> accept(Address from, Handshake handshake) {
         PeerConnection connection = connections.get(from);
         boolean isRefused = banned.contains(from.host())
@@ -203,10 +197,8 @@ final class PeerConnections {
         return Optional.of(connection);
     }
 
-    /**
-     * Whether there is another connection with the same peer. If both sides have dialed at the same time, they keep the
-     * connection that the smaller peer id has opened.
-     */
+    /// Whether there is another connection with the same peer. If both sides have dialed at the same time, they keep
+    /// the connection that the smaller peer id has opened.
     private boolean isDuplicate(PeerConnection connection, ByteString id) {
         Optional<PeerConnection> other =
                 connections.values().stream().filter(each -> each.isWith(id)).findFirst();
@@ -226,13 +218,13 @@ final class PeerConnections {
         forget(peer);
     }
 
-    /** Ends a connection that can be of no use, such as a connection between two seeds. */
+    /// Ends a connection that can be of no use, such as a connection between two seeds.
     void disconnectAndAvoid(PeerConnection connection) {
         avoid(connection, AVOID_FOR);
         disconnect(connection.peer);
     }
 
-    /** Ends all connections with a host, and refuses that host from now on. */
+    /// Ends all connections with a host, and refuses that host from now on.
     void ban(String host) {
         banned.add(host);
         ImmutableList.copyOf(connections.keySet()).stream()
@@ -250,7 +242,7 @@ final class PeerConnections {
         forget(connection.peer);
     }
 
-    /** Forgets the addresses that need no longer be avoided. */
+    /// Forgets the addresses that need no longer be avoided.
     void pruneAvoided() {
         avoided.values().removeIf(until -> until.compareTo(context.uptime()) <= 0);
     }

@@ -4,7 +4,7 @@ import dsim.actor.ByteString;
 import dsim.algorithm.Param;
 import dsim.document.Numbers;
 
-/** The file of a simulated swarm. Its bytes do not exist. */
+/// The file of a simulated swarm. Its bytes do not exist.
 public record SimulatedContent(
         @Param(value = "size of the file", byDefault = "16MiB", min = "1B", unit = Param.Unit.BYTES, shared = true)
         long size,
@@ -20,7 +20,7 @@ public record SimulatedContent(
 
     private static final ByteString INFO_HASH = ByteString.of(new byte[20]);
 
-    /** No run with so many pieces could finish, because each piece takes several events at each node. */
+    /// No run with so many pieces could finish, because each piece takes several events at each node.
     private static final long PIECES_MAX = 100_000_000;
 
     public SimulatedContent {
@@ -31,7 +31,7 @@ public record SimulatedContent(
         }
     }
 
-    /** The torrent that describes it. */
+    /// The torrent that describes it.
     public Torrent torrent() {
         return new Torrent(INFO_HASH, size, (int) piece);
     }

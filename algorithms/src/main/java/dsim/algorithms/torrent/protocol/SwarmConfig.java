@@ -2,7 +2,7 @@ package dsim.algorithms.torrent.protocol;
 
 import dsim.algorithm.Param;
 
-/** A simulated peer. */
+/// A simulated peer.
 public record SwarmConfig(
         SimulatedContent content,
 

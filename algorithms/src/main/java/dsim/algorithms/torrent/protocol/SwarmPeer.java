@@ -33,36 +33,32 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A peer of BitTorrent: downloads a torrent from other peers and uploads to them, in exchange for what they send.
- *
- * <p>The peer asks a tracker for other peers, and tells each of them which pieces it has. It is interested in the peers
- * that have a piece that it lacks, and requests blocks once they unchoke it. It announces each new piece. At regular
- * intervals, it unchokes the peers that send the most. {@link PeerConnections} opens and ends the connections, and
- * {@link UploadQueue} sends the requested blocks.
- *
- * <p>Source: BEP 3, and B. Cohen, <i>Incentives Build Robustness in BitTorrent</i>, 2003, for choking and piece
- * selection. Departures: a free slot is given to the next interested peer at once, not at the next choice. Assumptions:
- * the messages of a connection arrive in order; the tracker is reachable sooner or later. Known limits: no encryption,
- * no extensions.
- *
- * <p>There are three more departures:
- *
- * <ul>
- *   <li>A simulated peer announces a new piece only to neighbours that lack it. With {@code have-to: all}, and in live
- *       commands, it announces the piece to all neighbours, as BEP 3 says.
- *   <li>A seeder serves the peers that have received the least from it. The original rule prefers the fastest
- *       downloaders, which lets a few peers occupy the seeder even if they upload nothing (Legout, Urvoy-Keller and
- *       Michiardi, <i>Rarest First and Choke Algorithms Are Enough</i>, 2006).
- *   <li>A peer first asks a seeder for pieces that no other neighbour has, so that the seeder sends fewer copies.
- * </ul>
- *
- * <p>When a live run ends after Ctrl-C or {@code --for}, the peer tells its trackers {@code stopped}. A dead tracker
- * delays the exit by two seconds at most. The peer declines an encrypted handshake, after which clients such as aria2
- * call again without encryption.
- *
- * <p>A download accepts padding files (BEP 47), but does not store them.
- */
+/// A peer of BitTorrent: downloads a torrent from other peers and uploads to them, in exchange for what they send.
+///
+/// The peer asks a tracker for other peers, and tells each of them which pieces it has. It is interested in the peers
+/// that have a piece that it lacks, and requests blocks once they unchoke it. It announces each new piece. At regular
+/// intervals, it unchokes the peers that send the most. [PeerConnections] opens and ends the connections, and
+/// [UploadQueue] sends the requested blocks.
+///
+/// Source: BEP 3, and B. Cohen, _Incentives Build Robustness in BitTorrent_, 2003, for choking and piece selection.
+/// Departures: a free slot is given to the next interested peer at once, not at the next choice. Assumptions: the
+/// messages of a connection arrive in order; the tracker is reachable sooner or later. Known limits: no encryption, no
+/// extensions.
+///
+/// There are three more departures:
+///
+/// - A simulated peer announces a new piece only to neighbours that lack it. With `have-to: all`, and in live commands,
+///   it announces the piece to all neighbours, as BEP 3 says.
+/// - A seeder serves the peers that have received the least from it. The original rule prefers the fastest downloaders,
+///   which lets a few peers occupy the seeder even if they upload nothing (Legout, Urvoy-Keller and Michiardi, _Rarest
+///   First and Choke Algorithms Are Enough_, 2006).
+/// - A peer first asks a seeder for pieces that no other neighbour has, so that the seeder sends fewer copies.
+///
+/// When a live run ends after Ctrl-C or `--for`, the peer tells its trackers `stopped`. A dead tracker delays the exit
+/// by two seconds at most. The peer declines an encrypted handshake, after which clients such as aria2 call again
+/// without encryption.
+///
+/// A download accepts padding files (BEP 47), but does not store them.
 public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
 
     public enum Timer {
@@ -71,7 +67,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         RECHOKE,
         UPLOAD,
         LEAVE,
-        /** A live run ends. */
+        /// A live run ends.
         STOP
     }
 
@@ -85,22 +81,20 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
     private final UploadQueue uploads;
     private final BlockSources sources = new BlockSources();
 
-    /** The state of the download; null before the peer has joined and after it has left. */
+    /// The state of the download; null before the peer has joined and after it has left.
     private @Nullable Download download;
 
     private long downloaded;
 
-    /** Creates a peer, which joins the swarm as soon as its storage is open. */
+    /// Creates a peer, which joins the swarm as soon as its storage is open.
     public SwarmPeer(PeerConfig config, Torrent torrent, Context<TorrentMessage, Timer> context) {
         this(config, torrent, ImmutableList.of(), false, context);
     }
 
-    /**
-     * Creates a peer with the trackers of a torrent file. If there are none, the peer uses the tracker of its
-     * configuration.
-     *
-     * @param keepsLists whether it also calls {@linkplain ListedPeers listed peers} between the answers of its trackers
-     */
+    /// Creates a peer with the trackers of a torrent file. If there are none, the peer uses the tracker of its
+    /// configuration.
+    ///
+    /// @param keepsLists whether it also calls [listed peers][ListedPeers] between the answers of its trackers
     public SwarmPeer(
             PeerConfig config,
             Torrent torrent,
@@ -203,7 +197,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         }
     }
 
-    /** Calls the peers that a tracker has listed. */
+    /// Calls the peers that a tracker has listed.
     private void onListed(List<Address> peers) {
         if (keepsLists) {
             connections.addListed(peers);
@@ -212,7 +206,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         peers.forEach(connections::dial);
     }
 
-    /** After the handshake, tells the other peer which pieces this peer has. */
+    /// After the handshake, tells the other peer which pieces this peer has.
     private void onConnected(PeerConnection connection) {
         choker.add(connection);
         if (download().pieces().size() > 0) {
@@ -268,7 +262,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         }
     }
 
-    /** Requests blocks from a peer, as many as it may have to answer at a time. */
+    /// Requests blocks from a peer, as many as it may have to answer at a time.
     private void request(PeerConnection from) {
         while (!from.isChoking && from.needed > 0 && from.requested.size() < config.pipeline()) {
             Optional<Request> next = download().next(from);
@@ -297,7 +291,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         request(from);
     }
 
-    /** Withdraws the other requests for a block that has arrived. */
+    /// Withdraws the other requests for a block that has arrived.
     private void cancel(Request request) {
         for (PeerConnection each : connections.all()) {
             if (each.requested.remove(request)) {
@@ -306,9 +300,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         }
     }
 
-    /**
-     * Announces a new piece. Every peer learns in the end that this one is complete, so that two complete peers part.
-     */
+    /// Announces a new piece. Every peer learns in the end that this one is complete, so that two complete peers part.
     private void onStored(PieceStored stored) {
         download().finish(stored.piece(), stored.isValid());
         sources.finish(stored.piece(), stored.isValid()).forEach(connections::ban);
@@ -358,7 +350,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         }
     }
 
-    /** Tit for tat: gives the upload slots to the peers that the {@link Choker} chooses, and chokes all others. */
+    /// Tit for tat: gives the upload slots to the peers that the [Choker] chooses, and chokes all others.
     private void rechoke() {
         if (download == null) {
             return;
@@ -384,10 +376,8 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         }
     }
 
-    /**
-     * Returns the rank by which a peer gets an upload slot. A downloader prefers the peers that send the most, and a
-     * seed prefers the peers that have received the least.
-     */
+    /// Returns the rank by which a peer gets an upload slot. A downloader prefers the peers that send the most, and a
+    /// seed prefers the peers that have received the least.
     private long rank(PeerConnection peer) {
         return download != null && download.isComplete() ? -peer.sent() : peer.receivedLately();
     }
@@ -428,7 +418,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         }
     }
 
-    /** Hands the requests and the upload slot of a lost peer to other peers. */
+    /// Hands the requests and the upload slot of a lost peer to other peers.
     private void onLost(PeerConnection gone) {
         choker.remove(gone);
         uploads.cancelAll(gone);
@@ -437,7 +427,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         fillFreeSlots();
     }
 
-    /** Requests from other peers the blocks that {@code from} will not send. */
+    /// Requests from other peers the blocks that `from` will not send.
     private void release(PeerConnection from) {
         if (!from.requested.isEmpty()) {
             from.requested.forEach(download()::release);
@@ -488,7 +478,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         context.emit(new TransferObservation.Left());
     }
 
-    /** The state of the download, while the peer is in the swarm. */
+    /// The state of the download, while the peer is in the swarm.
     private Download download() {
         return Objects.requireNonNull(download);
     }

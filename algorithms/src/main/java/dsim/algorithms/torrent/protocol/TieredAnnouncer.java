@@ -14,21 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 
-/**
- * Asks the trackers of a torrent one after the other until one answers, and follows redirections.
- *
- * <p>Source: BEP 12. Each tier is shuffled once; a tracker that answers moves to the front of its tier. Departure: that
- * the peer is complete or stops goes straight to the tracker that answered last, since the peer may not stay for a
- * search.
- */
+/// Asks the trackers of a torrent one after the other until one answers, and follows redirections.
+///
+/// Source: BEP 12. Each tier is shuffled once; a tracker that answers moves to the front of its tier. Departure: that
+/// the peer is complete or stops goes straight to the tracker that answered last, since the peer may not stay for a
+/// search.
 final class TieredAnnouncer implements Announcer {
 
-    /** The next tracker is asked after this time. A later answer is still used. */
+    /// The next tracker is asked after this time. A later answer is still used.
     private static final Duration NEXT_AFTER = Duration.ofSeconds(4);
 
     private static final int REDIRECTIONS_MAX = 5;
 
-    /** A request for the tracker {@code listed} in the torrent, which redirections have led to {@code url}. */
+    /// A request for the tracker `listed` in the torrent, which redirections have led to `url`.
     private record Attempt(TrackerUrl listed, TrackerUrl url, int redirections, Announce announce) {}
 
     private final Context<TorrentMessage, SwarmPeer.Timer> context;
@@ -36,7 +34,7 @@ final class TieredAnnouncer implements Announcer {
     private final Queue<TrackerUrl> untried = new ArrayDeque<>();
     private final Map<Address, Attempt> open = new LinkedHashMap<>();
 
-    /** The trackers that know this peer, each with the latest request that it has answered. */
+    /// The trackers that know this peer, each with the latest request that it has answered.
     private final Map<TrackerUrl, Attempt> started = new LinkedHashMap<>();
 
     private Optional<Attempt> answered = Optional.empty();

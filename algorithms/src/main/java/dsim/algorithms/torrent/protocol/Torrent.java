@@ -2,16 +2,14 @@ package dsim.algorithms.torrent.protocol;
 
 import dsim.actor.ByteString;
 
-/**
- * The content that peers exchange, in pieces of equal length; the last piece may be shorter.
- *
- * @param infoHash identifies the torrent: 20 bytes
- * @param length of the content in bytes, at least 1
- * @param pieceLength of each piece but the last, at least 1
- */
+/// The content that peers exchange, in pieces of equal length; the last piece may be shorter.
+///
+/// @param infoHash identifies the torrent: 20 bytes
+/// @param length of the content in bytes, at least 1
+/// @param pieceLength of each piece but the last, at least 1
 public record Torrent(ByteString infoHash, long length, int pieceLength) {
 
-    /** The length of blocks in all common clients. */
+    /// The length of blocks in all common clients.
     public static final int BLOCK_LENGTH = 16_384;
 
     public Torrent {

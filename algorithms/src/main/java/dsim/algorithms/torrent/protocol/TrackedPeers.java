@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The peers of one torrent. The cost of each method does not depend on their number. */
+/// The peers of one torrent. The cost of each method does not depend on their number.
 final class TrackedPeers {
 
     private static final int PEERS_MAX = 100_000;
 
-    /** How many peers are drawn at most for each that is wanted, since some are not suitable. */
+    /// How many peers are drawn at most for each that is wanted, since some are not suitable.
     private static final int DRAWS = 4;
 
     private record Entry(Address peer, boolean isSeed, Duration expiresAt) {}
@@ -33,7 +33,7 @@ final class TrackedPeers {
         this.random = random;
     }
 
-    /** Adds or updates a peer. Returns false if there are too many. */
+    /// Adds or updates a peer. Returns false if there are too many.
     boolean put(Address peer, boolean isSeed, Duration expiresAt) {
         Entry entry = new Entry(peer, isSeed, expiresAt);
         Integer position = positions.get(peer);
@@ -50,7 +50,7 @@ final class TrackedPeers {
         return entries.add(entry);
     }
 
-    /** Removes a peer, and moves the last entry to its position. */
+    /// Removes a peer, and moves the last entry to its position.
     void remove(Address peer) {
         Integer position = positions.remove(peer);
         if (position != null) {
@@ -63,7 +63,7 @@ final class TrackedPeers {
         }
     }
 
-    /** Counts a peer that has received the last piece. */
+    /// Counts a peer that has received the last piece.
     void countDownload() {
         downloads++;
     }
@@ -72,12 +72,10 @@ final class TrackedPeers {
         return new SwarmSize(infoHash, seeds, downloads, entries.size() - seeds);
     }
 
-    /**
-     * Random peers.
-     *
-     * @param asking is not among them
-     * @param isSeed whether it has all pieces: then it gets no seeds
-     */
+    /// Random peers.
+    ///
+    /// @param asking is not among them
+    /// @param isSeed whether it has all pieces: then it gets no seeds
     ImmutableList<Address> sample(int wanted, Address asking, boolean isSeed, Duration now) {
         Set<Address> sample = new LinkedHashSet<>();
         List<Entry> drawn = entries.size() <= DRAWS * wanted ? random.shuffled(entries) : draw(DRAWS * wanted);

@@ -18,15 +18,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * A tracker: lists the peers of each torrent, and gives each of them random others.
- *
- * <p>Source: BEP 3. A peer is removed when it announces that it stops, or has been silent for too long. Seeds get no
- * other seeds.
- */
+/// A tracker: lists the peers of each torrent, and gives each of them random others.
+///
+/// Source: BEP 3. A peer is removed when it announces that it stops, or has been silent for too long. Seeds get no
+/// other seeds.
 public final class Tracker implements Actor<TorrentMessage, Tracker.Timer> {
 
-    /** A tracker has no timers. */
+    /// A tracker has no timers.
     public enum Timer {}
 
     private static final int TORRENTS_MAX = 10_000;
@@ -38,7 +36,7 @@ public final class Tracker implements Actor<TorrentMessage, Tracker.Timer> {
     private final Duration keepFor;
     private final Map<ByteString, TrackedPeers> torrents = new LinkedHashMap<>();
 
-    /** A tracker that knows no torrent. */
+    /// A tracker that knows no torrent.
     public Tracker(GroupContext<TrackerConfig> group, Context<TorrentMessage, Timer> context) {
         this.context = context;
         this.interval = group.config().announceEvery();

@@ -3,7 +3,7 @@ package dsim.algorithms.torrent.protocol;
 import dsim.algorithm.Param;
 import java.time.Duration;
 
-/** How a tracker behaves. */
+/// How a tracker behaves.
 public record TrackerConfig(
         @Param(value = "interval between the announcements of a peer", byDefault = "10s", min = "1s")
         Duration announceEvery,

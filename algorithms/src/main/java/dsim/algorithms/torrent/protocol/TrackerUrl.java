@@ -11,25 +11,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Where an HTTP tracker receives announcements.
- *
- * @param address its host and port
- * @param target the path and query of its URL, such as {@code /announce}
- */
+/// Where an HTTP tracker receives announcements.
+///
+/// @param address its host and port
+/// @param target the path and query of its URL, such as `/announce`
 public record TrackerUrl(Address address, String target) {
 
     private static final int HTTP_PORT = 80;
 
-    /** The parameters that each announcement adds to the query. */
+    /// The parameters that each announcement adds to the query.
     private static final Pattern ANNOUNCED =
             Pattern.compile("(?:info_hash|peer_id|port|uploaded|downloaded|left|compact|numwant|event)=");
 
-    /**
-     * Reads a URL such as {@code http://127.0.0.1:6969/announce}.
-     *
-     * @throws IllegalArgumentException if it is not the URL of an HTTP tracker; the message is shown to the user
-     */
+    /// Reads a URL such as `http://127.0.0.1:6969/announce`.
+    ///
+    /// @throws IllegalArgumentException if it is not the URL of an HTTP tracker; the message is shown to the user
     public static TrackerUrl parse(String text) {
         try {
             URI url = new URI(text.strip());
@@ -47,7 +43,7 @@ public record TrackerUrl(Address address, String target) {
         throw new IllegalArgumentException("expected a tracker http://HOST:PORT/announce, found '" + text + "'");
     }
 
-    /** The tracker at a URL; empty if it is not one of HTTP. */
+    /// The tracker at a URL; empty if it is not one of HTTP.
     public static Optional<TrackerUrl> tryParse(String text) {
         try {
             return Optional.of(parse(text));
@@ -56,7 +52,7 @@ public record TrackerUrl(Address address, String target) {
         }
     }
 
-    /** Where a redirection leads, without the announcement that it may repeat; empty if not to an HTTP tracker. */
+    /// Where a redirection leads, without the announcement that it may repeat; empty if not to an HTTP tracker.
     public Optional<TrackerUrl> redirected(String location) {
         List<String> parts = Splitter.on('?').limit(2).splitToList(location);
         String query = parts.stream()

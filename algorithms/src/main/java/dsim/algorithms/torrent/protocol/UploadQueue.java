@@ -10,18 +10,16 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/**
- * The blocks that other peers have requested from a {@link SwarmPeer}. The queue reads them from the storage and sends
- * them in the order of the requests, as fast as the upload limit allows.
- */
+/// The blocks that other peers have requested from a [SwarmPeer]. The queue reads them from the storage and sends them
+/// in the order of the requests, as fast as the upload limit allows.
 final class UploadQueue {
 
-    /** The number of requests that may wait for an answer. Common clients send up to 500. */
+    /// The number of requests that may wait for an answer. Common clients send up to 500.
     private static final int UPLOADS_MAX = 50_000;
 
     private static final long NANOS_PER_SECOND_AND_BYTE = 8_000_000_000L;
 
-    /** A block that a peer has requested. */
+    /// A block that a peer has requested.
     private record Upload(PeerConnection to, Request request) {}
 
     private final PeerConfig config;
@@ -29,13 +27,13 @@ final class UploadQueue {
     private final PeerConnections connections;
     private final Context<TorrentMessage, SwarmPeer.Timer> context;
 
-    /** Requested blocks that the storage has not been asked for, since uploads are limited. */
+    /// Requested blocks that the storage has not been asked for, since uploads are limited.
     private final Queue<Upload> waiting = new ArrayDeque<>();
 
-    /** Blocks that the storage reads, in the order of its answers. */
+    /// Blocks that the storage reads, in the order of its answers.
     private final Queue<Upload> reading = new ArrayDeque<>();
 
-    /** When the next upload may begin, by uptime. */
+    /// When the next upload may begin, by uptime.
     private Duration nextUploadAt = Duration.ZERO;
 
     private long uploaded;
@@ -51,12 +49,12 @@ final class UploadQueue {
         this.context = context;
     }
 
-    /** The bytes of all blocks that have been sent. */
+    /// The bytes of all blocks that have been sent.
     long uploaded() {
         return uploaded;
     }
 
-    /** Whether a request names a valid block of the torrent, and the queue has room for it. */
+    /// Whether a request names a valid block of the torrent, and the queue has room for it.
     boolean accepts(Request request) {
         int piece = request.piece();
         boolean isValid = piece >= 0
@@ -73,7 +71,7 @@ final class UploadQueue {
         uploadNext();
     }
 
-    /** Begins the uploads that the limit allows. */
+    /// Begins the uploads that the limit allows.
     void uploadNext() {
         while (!waiting.isEmpty()) {
             Duration now = context.uptime();
@@ -91,7 +89,7 @@ final class UploadQueue {
         }
     }
 
-    /** Sends a block that the storage has read, unless its receiver is gone or choked by now. */
+    /// Sends a block that the storage has read, unless its receiver is gone or choked by now.
     void onRead(BlockRead read) {
         Request request = new Request(read.piece(), read.begin(), read.block().length());
         Upload next = reading.peek();

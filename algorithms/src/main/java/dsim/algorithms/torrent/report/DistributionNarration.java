@@ -11,10 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Tells who downloads from whom, and who has the file. Only the first block from each source is told, because a run has
- * thousands.
- */
+/// Tells who downloads from whom, and who has the file. Only the first block from each source is told, because a run
+/// has thousands.
 public final class DistributionNarration implements Function<TraceEvent, Optional<String>> {
 
     private static final Sentences SENTENCES = new Sentences()

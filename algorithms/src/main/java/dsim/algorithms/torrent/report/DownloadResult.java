@@ -7,7 +7,7 @@ import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.List;
 
-/** How much of a file a node has, and how much it has uploaded. */
+/// How much of a file a node has, and how much it has uploaded.
 public final class DownloadResult implements NodeResult {
 
     private int pieces;

@@ -8,10 +8,8 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * Explains the choices of one peer of a swarm. Only the first choice of each kind is explained, because a peer makes
- * thousands.
- */
+/// Explains the choices of one peer of a swarm. Only the first choice of each kind is explained, because a peer makes
+/// thousands.
 final class PeerDecisions {
 
     private enum Kind {
@@ -27,7 +25,7 @@ final class PeerDecisions {
     private final Set<Kind> told = new HashSet<>();
     private final BitSet requested = new BitSet();
 
-    /** The hosts from which the peer has received a block. */
+    /// The hosts from which the peer has received a block.
     private final Set<String> uploaders = new HashSet<>();
 
     private long rechokedAtNanos = -1;
@@ -36,11 +34,9 @@ final class PeerDecisions {
         this.selection = selection;
     }
 
-    /**
-     * The sentence about an event of the peer; empty if there is nothing to explain.
-     *
-     * @param share how much of the file the peer has, from 0 to 1
-     */
+    /// The sentence about an event of the peer; empty if there is nothing to explain.
+    ///
+    /// @param share how much of the file the peer has, from 0 to 1
     String explain(TraceEvent event, double share) {
         Object subject = event.subject();
         if (event.kind() == TraceEvent.Kind.TIMER && subject == SwarmPeer.Timer.RECHOKE) {

@@ -19,17 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Charts how much of the file each group has over time. Clients and peers share the chart, so that a reader can compare
- * them.
- */
+/// Charts how much of the file each group has over time. Clients and peers share the chart, so that a reader can
+/// compare them.
 public final class RaceChart implements ReportObserver, StateSink {
 
     private static final int POINTS_MAX = 50;
 
     private static final class Group {
 
-        /** When the first node has joined, and then when each piece has arrived. */
+        /// When the first node has joined, and then when each piece has arrived.
         private final List<Double> seconds = new ArrayList<>();
 
         private long piecesNeeded;

@@ -30,20 +30,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
-/**
- * Adds the throughput of clients to the report of a run, beside the formula of Mathis. It has the clients to which the
- * formula applies: their links have a constant latency and lose segments independently.
- *
- * <p>Source: M. Mathis, J. Semke, J. Mahdavi, T. Ott, <i>The Macroscopic Behavior of the TCP Congestion Avoidance
- * Algorithm</i>, Computer Communication Review 27(3), 1997.
- */
+/// Adds the throughput of clients to the report of a run, beside the formula of Mathis. It has the clients to which the
+/// formula applies: their links have a constant latency and lose segments independently.
+///
+/// Source: M. Mathis, J. Semke, J. Mahdavi, T. Ott, _The Macroscopic Behavior of the TCP Congestion Avoidance
+/// Algorithm_, Computer Communication Review 27(3), 1997.
 public final class ThroughputTable implements ReportObserver, MessageSink {
 
     private static final double SEGMENT_BITS = 8 * 1448;
     private static final double MEGA = 1e6;
     private static final String TITLE = "Throughput against loss";
 
-    /** The properties of a client's path that the formula needs. */
+    /// The properties of a client's path that the formula needs.
     private record Path(double loss, double roundTripSeconds) {
 
         static Optional<Path> of(Link toClient, Link toServer) {
@@ -98,7 +96,7 @@ public final class ThroughputTable implements ReportObserver, MessageSink {
                         .showing(table));
     }
 
-    /** The clients that have the file, by path. */
+    /// The clients that have the file, by path.
     private List<Row> rows() {
         Address server = run.config().server();
         Map<Path, List<Address>> clients =

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Fills each node with its share of the file, names seeds and free riders, and adds steps for the peers' choices. */
+/// Fills each node with its share of the file, names seeds and free riders, and adds steps for the peers' choices.
 public final class TransferAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private final Set<Address> nodes;

@@ -9,10 +9,8 @@ import dsim.document.Answer;
 import dsim.document.Section;
 import java.util.Optional;
 
-/**
- * Tells the user if peers limit their uploads to less than their links allow, because a faster link then changes
- * nothing.
- */
+/// Tells the user if peers limit their uploads to less than their links allow, because a faster link then changes
+/// nothing.
 public record UploadLimits(Deployment<SwarmConfig> run) implements PassiveObserver {
 
     @Override

@@ -23,20 +23,20 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** The report of {@code measure distribution}: the measured times beside the least possible times. */
+/// The report of `measure distribution`: the measured times beside the least possible times.
 record DistributionReport(LeastTimes least, ImmutableList<Run> runs) {
 
     private static final int CURVE_POINTS = 60;
 
     record Run(DistributionTrial trial, double seconds) {
 
-        /** The time in units of F/u. */
+        /// The time in units of F/u.
         double time() {
             return seconds / trial.exercise().uploadSeconds();
         }
     }
 
-    /** How a chart or table gives times: people read seconds, and the JSON fields are in units of F/u. */
+    /// How a chart or table gives times: people read seconds, and the JSON fields are in units of F/u.
     private enum Scale {
         SECONDS,
         RELATIVE;
@@ -54,10 +54,10 @@ record DistributionReport(LeastTimes least, ImmutableList<Run> runs) {
         }
     }
 
-    /** A row of the table. */
+    /// A row of the table.
     private record Case(Exercise exercise, int nodes) {}
 
-    /** The runs of one distribution with the same number of nodes. */
+    /// The runs of one distribution with the same number of nodes.
     private record Point(int nodes, Summary times) {
 
         private Optional<Interval> interval() {
@@ -104,7 +104,7 @@ record DistributionReport(LeastTimes least, ImmutableList<Run> runs) {
                 ImmutableList.of());
     }
 
-    /** Empty if the study was interrupted before these runs. */
+    /// Empty if the study was interrupted before these runs.
     private Optional<Point> point(Case of, boolean isSwarm, Scale scale) {
         double[] times = runs.stream()
                 .filter(run -> run.trial().isSwarm() == isSwarm

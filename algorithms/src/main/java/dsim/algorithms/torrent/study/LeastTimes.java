@@ -13,19 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * The textbook's answer: the least times by its formulas.
- *
- * @param exercises they differ only in the upload rate of the peers
- * @param sizes the numbers of nodes, in ascending order
- */
+/// The textbook's answer: the least times by its formulas.
+///
+/// @param exercises they differ only in the upload rate of the peers
+/// @param sizes the numbers of nodes, in ascending order
 record LeastTimes(ImmutableList<Exercise> exercises, ImmutableList<Integer> sizes) {
 
     int largestSize() {
         return sizes.getLast();
     }
 
-    /** Enough decimals for three digits of the shortest time in seconds. */
+    /// Enough decimals for three digits of the shortest time in seconds.
     int decimals() {
         return (int)
                 Math.max(0, 2 - Math.floor(StrictMath.log10(exercises.getFirst().peerBound(1))));
@@ -35,12 +33,12 @@ record LeastTimes(ImmutableList<Exercise> exercises, ImmutableList<Integer> size
         return Numbers.grouped(time, decimals()) + " s";
     }
 
-    /** Adds the rate to a text about one exercise, if there are several. */
+    /// Adds the rate to a text about one exercise, if there are several.
     String qualified(String text, Exercise exercise) {
         return exercises.size() == 1 ? text : text + " (" + exercise.peerRate() + ")";
     }
 
-    /** The textbook's table, which needs no simulation. */
+    /// The textbook's table, which needs no simulation.
     Document document() {
         Table.Columns<Integer> table = Table.of(
                         "", "Seconds with a server alone, and with peers that upload at u", sizes)

@@ -11,11 +11,9 @@ import dsim.codec.Transport;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/**
- * The protocol between a file server and its clients: BitTorrent's frames, without the handshake.
- *
- * @param pieceLength limits the size of a frame, because the server sends whole pieces
- */
+/// The protocol between a file server and its clients: BitTorrent's frames, without the handshake.
+///
+/// @param pieceLength limits the size of a frame, because the server sends whole pieces
 public record FileTransport(int pieceLength) implements Transport<TorrentMessage>, Codec<TorrentMessage> {
     @Override
     public Codec<TorrentMessage> codec(Address self) {

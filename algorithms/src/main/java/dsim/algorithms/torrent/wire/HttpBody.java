@@ -12,9 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
-/**
- * The body of a response of HTTP: with a length, in chunks, or up to the end of the connection; plain or compressed.
- */
+/// The body of a response of HTTP: with a length, in chunks, or up to the end of the connection; plain or compressed.
 final class HttpBody {
 
     private static final int SIZE_MAX = 1 << 19;
@@ -22,11 +20,9 @@ final class HttpBody {
 
     private HttpBody() {}
 
-    /**
-     * Reads a body; empty if it is incomplete, and then the position is undefined.
-     *
-     * @param isWhole whether the server has closed the connection
-     */
+    /// Reads a body; empty if it is incomplete, and then the position is undefined.
+    ///
+    /// @param isWhole whether the server has closed the connection
     static Optional<ByteString> read(HttpHead head, ByteBuffer in, boolean isWhole) throws MalformedMessageException {
         Integer stated = Ints.tryParse(head.field("Content-Length").orElse(""));
         Optional<byte[]> body;
@@ -69,7 +65,7 @@ final class HttpBody {
         return Optional.empty();
     }
 
-    /** Reads up to an empty line; false if there is none yet. */
+    /// Reads up to an empty line; false if there is none yet.
     private static boolean skipTrailer(ByteBuffer in) {
         Optional<String> line = line(in);
         while (line.isPresent() && !line.get().isEmpty()) {

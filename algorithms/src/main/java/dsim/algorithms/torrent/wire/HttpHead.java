@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The first line and the header fields of a request or response of HTTP. */
+/// The first line and the header fields of a request or response of HTTP.
 record HttpHead(String text) {
 
     private static final int SIZE_MAX = 1 << 13;
     private static final Pattern END = Pattern.compile("\r?\n\r?\n");
 
-    /** Reads a head; empty if it is incomplete. Advances the position to its end. */
+    /// Reads a head; empty if it is incomplete. Advances the position to its end.
     static Optional<HttpHead> read(ByteBuffer in) throws MalformedMessageException {
         byte[] bytes = new byte[Math.min(SIZE_MAX, in.remaining())];
         in.get(in.position(), bytes);
@@ -29,7 +29,7 @@ record HttpHead(String text) {
         return Optional.of(new HttpHead(text.substring(0, end.start())));
     }
 
-    /** A word of the first line, from 0. */
+    /// A word of the first line, from 0.
     String word(int index) throws MalformedMessageException {
         String[] words = text.lines().findFirst().orElse("").split(" ", -1);
         if (index >= words.length) {

@@ -14,16 +14,14 @@ import dsim.codec.Transport;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/**
- * The protocols of BEP 3: the protocol between peers, and HTTP 1.0 between a peer and a tracker. The first bytes of a
- * connection decide which of them it uses.
- *
- * @param tracker where announcements that name no URL are sent to
- * @param expectsEncryption whether callers may begin with an encrypted handshake, as other clients do
- */
+/// The protocols of BEP 3: the protocol between peers, and HTTP 1.0 between a peer and a tracker. The first bytes of a
+/// connection decide which of them it uses.
+///
+/// @param tracker where announcements that name no URL are sent to
+/// @param expectsEncryption whether callers may begin with an encrypted handshake, as other clients do
 public record TorrentTransport(TrackerUrl tracker, boolean expectsEncryption) implements Transport<TorrentMessage> {
 
-    /** A transport for nodes that announce themselves to a tracker of this program. */
+    /// A transport for nodes that announce themselves to a tracker of this program.
     public TorrentTransport() {
         this(TrackerUrl.parse("http://tracker/announce"), false);
     }
@@ -47,7 +45,7 @@ public record TorrentTransport(TrackerUrl tracker, boolean expectsEncryption) im
 
     private final class TorrentCodec implements Codec<TorrentMessage> {
 
-        /** Whether the other peer has sent its handshake. */
+        /// Whether the other peer has sent its handshake.
         private boolean isPeer;
 
         private boolean hasSent;

@@ -21,10 +21,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** A request to a tracker: a GET request of HTTP 1.0. */
+/// A request to a tracker: a GET request of HTTP 1.0.
 final class TrackerRequest {
 
-    /** The last part of the path of a scrape request, where an announcement has {@code /announce} (BEP 48). */
+    /// The last part of the path of a scrape request, where an announcement has `/announce` (BEP 48).
     private static final String SCRAPE = "/scrape";
 
     private static final String INFO_HASH = "info_hash";
@@ -33,10 +33,8 @@ final class TrackerRequest {
 
     private TrackerRequest() {}
 
-    /**
-     * Whether bytes can be the beginning of a method. The random ones of an encrypted handshake must be refused at
-     * once.
-     */
+    /// Whether bytes can be the beginning of a method. The random ones of an encrypted handshake must be refused at
+    /// once.
     static boolean isBegunBy(ByteBuffer in) {
         byte[] first = new byte[Math.min(in.remaining(), "GET ".length())];
         in.get(in.position(), first);
@@ -65,7 +63,7 @@ final class TrackerRequest {
         return request.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Each byte as a character, or as an escape of upper-case digits. */
+    /// Each byte as a character, or as an escape of upper-case digits.
     private static String escaped(ByteString bytes) {
         return URLEncoder.encode(
                         new String(bytes.toByteArray(), StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1)

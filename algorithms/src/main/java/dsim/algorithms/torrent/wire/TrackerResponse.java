@@ -26,10 +26,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The answer of an HTTP tracker. It is read as leniently as libtorrent does. Answers to a scrape are written only. */
+/// The answer of an HTTP tracker. It is read as leniently as libtorrent does. Answers to a scrape are written only.
 final class TrackerResponse {
 
-    /** The interval that is assumed for answers that name no interval of at least a second. */
+    /// The interval that is assumed for answers that name no interval of at least a second.
     private static final long INTERVAL_USUAL_SECONDS = 10;
 
     private static final int IPV4_SIZE = 4;
@@ -45,7 +45,7 @@ final class TrackerResponse {
 
     private TrackerResponse() {}
 
-    /** Whether bytes begin as {@code HTTP} does, and not as a request such as {@code HEAD}. */
+    /// Whether bytes begin as `HTTP` does, and not as a request such as `HEAD`.
     static boolean isBegunBy(ByteBuffer in) {
         return in.remaining() > 1 && in.get(in.position()) == 'H' && in.get(in.position() + 1) == 'T';
     }
@@ -87,7 +87,7 @@ final class TrackerResponse {
         return ByteString.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The compact form if all hosts are IPv4 addresses: 4 bytes for the host and 2 for the port of each. */
+    /// The compact form if all hosts are IPv4 addresses: 4 bytes for the host and 2 for the port of each.
     private static Object list(ImmutableList<Address> peers) {
         ByteSink compact = new ByteSink();
         for (Address peer : peers) {
@@ -105,11 +105,9 @@ final class TrackerResponse {
         return new Dictionary(ImmutableSortedMap.of(HOST, utf8(peer.host()), PORT, (long) peer.port()));
     }
 
-    /**
-     * Reads a response; empty if it is incomplete.
-     *
-     * @param isWhole whether the tracker has closed the connection, which ends a response of unknown length
-     */
+    /// Reads a response; empty if it is incomplete.
+    ///
+    /// @param isWhole whether the tracker has closed the connection, which ends a response of unknown length
     static Optional<TrackerMessage> read(ByteBuffer in, boolean isWhole) throws MalformedMessageException {
         int start = in.position();
         Optional<HttpHead> head = HttpHead.read(in);
@@ -171,7 +169,7 @@ final class TrackerResponse {
                         ":", Splitter.fixedLength(4).split(ByteString.of(bytes).toHex()));
     }
 
-    /** The peers in a list of dictionaries. An entry that names none is skipped. */
+    /// The peers in a list of dictionaries. An entry that names none is skipped.
     private static List<Address> listed(Dictionary answer) {
         List<Address> peers = new ArrayList<>();
         for (Object each : answer.find(PEERS, List.class).orElse(ImmutableList.of())) {

@@ -3,7 +3,7 @@ package dsim.algorithms.uppercase.lab;
 import dsim.algorithms.lab.Input;
 import dsim.algorithms.lab.Lab;
 
-/** The lab in which two clients send a text to a server, which answers in upper case. */
+/// The lab in which two clients send a text to a server, which answers in upper case.
 public final class UppercaseLab {
 
     public static final Lab LAB = Lab.named("uppercase", "first sockets")

@@ -1,4 +1,4 @@
-/** The entry of uppercase in dsim's list of labs. Your own algorithm needs no such entry. */
+/// The entry of uppercase in dsim's list of labs. Your own algorithm needs no such entry.
 @NullMarked
 package dsim.algorithms.uppercase.lab;
 

@@ -11,7 +11,7 @@ import dsim.algorithms.pricefeed.protocol.ExchangeMessage.Prices;
 import dsim.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 
-/** A recording can be simulated only if it contains a price. */
+/// A recording can be simulated only if it contains a price.
 class ExchangeModelTest {
 
     private static final Pair PAIR = Pair.parse("ETH/BTC");

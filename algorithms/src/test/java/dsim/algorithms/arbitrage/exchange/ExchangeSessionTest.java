@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The session keeps to the limits that the exchanges document. */
+/// The session keeps to the limits that the exchanges document.
 class ExchangeSessionTest implements ExchangeSession.Listener {
 
     private enum Timer {
@@ -61,7 +61,7 @@ class ExchangeSessionTest implements ExchangeSession.Listener {
         session.onTick();
     }
 
-    /** Kraken bans about 150 connections in ten minutes. */
+    /// Kraken bans about 150 connections in ten minutes.
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 31})
     void staysBelowTheLimitOfConnections(int secondsUntilDrop) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One unusual ticker must not end the connection, because the snapshot of the next connection would repeat it. */
+/// One unusual ticker must not end the connection, because the snapshot of the next connection would repeat it.
 class KrakenCodecTest {
 
     private static FeedMessage ticker(String fields) throws MalformedMessageException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The cycle sells dollars at a price from the table of time 2, and buys them back at a price from the table of time 1. */
+/// The cycle sells dollars at a price from the table of time 2, and buys them back at a price from the table of time 1.
 class FoundCyclesTest {
 
     private static final Address DETECTOR = Address.of("detector", 1);

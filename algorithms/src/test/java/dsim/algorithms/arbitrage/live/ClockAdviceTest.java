@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A running detector blames the clocks only if that fits the earlier quotes too. */
+/// A running detector blames the clocks only if that fits the earlier quotes too.
 class ClockAdviceTest {
 
     private static final QuotesReceived FRESH = new QuotesReceived(1, 0, 0, 0, 0);

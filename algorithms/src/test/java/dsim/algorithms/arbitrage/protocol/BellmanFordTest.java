@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BellmanFordTest {
 
-    /** Whole weights are exact, so that a cycle of weight 0 is no matter of rounding. */
+    /// Whole weights are exact, so that a cycle of weight 0 is no matter of rounding.
     @SeededTest(seeds = 300)
     void agreesWithJGraphTOnRandomGraphs(Seed seed) {
         Rng rng = new Rng(StreamKey.of(seed, "graph"));
@@ -104,10 +104,8 @@ class BellmanFordTest {
                         .size());
     }
 
-    /**
-     * A triangle doubles the money at each step. Every further currency is quoted against the triangle's first currency, which
-     * adds two exchanges.
-     */
+    /// A triangle doubles the money at each step. Every further currency is quoted against the triangle's first
+    /// currency, which adds two exchanges.
     private static BellmanFordWork workOnATriangleAmong(int currencies) {
         QuoteBoard board = new QuoteBoard(QuoteBoardTest.RULES, ArbitrageConfig.Search.BELLMAN_FORD);
         for (int i = 0; i < 3; i++) {
@@ -132,7 +130,7 @@ class BellmanFordTest {
                 .containsAll(work.cycle().steps()));
     }
 
-    /** Each round goes round the triangle once, which lowers the first currency by 3 log 2. */
+    /// Each round goes round the triangle once, which lowers the first currency by 3 log 2.
     @Test
     void showsTheDistancesThatAStudentWouldCompute() {
         BellmanFordWork work = workOnATriangleAmong(3);

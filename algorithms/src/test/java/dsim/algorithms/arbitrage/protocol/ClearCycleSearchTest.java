@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The oracle keeps nothing between two quotes: it computes all errors again, and runs Bellman–Ford. */
+/// The oracle keeps nothing between two quotes: it computes all errors again, and runs Bellman–Ford.
 class ClearCycleSearchTest {
 
     private static final int CURRENCIES = 7;
@@ -48,7 +48,7 @@ class ClearCycleSearchTest {
         assertTrue(found > searches / 20 && found < searches * 19 / 20, found + " of " + searches + " found a cycle");
     }
 
-    /** A quotient of two values, mostly with the usual number of digits, and sometimes 3 % too high. */
+    /// A quotient of two values, mostly with the usual number of digits, and sometimes 3 % too high.
     private static Quote drawn(SplittableRandom random, double[] values, long micros, int usualDigits) {
         int base = random.nextInt(CURRENCIES);
         int in = (base + random.nextInt(1, CURRENCIES)) % CURRENCIES;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compares the search with an enumeration of all cycles, on generated books with fees, spreads and withdrawn prices. */
+/// Compares the search with an enumeration of all cycles, on generated books with fees, spreads and withdrawn prices.
 class ExchangeBookTest {
 
     private static final ImmutableList<Currency> CURRENCIES = Stream.of(
@@ -113,7 +113,7 @@ class ExchangeBookTest {
                 1);
     }
 
-    /** The largest factor of the cycles that begin with a path, and whose first currency is their smallest. */
+    /// The largest factor of the cycles that begin with a path, and whose first currency is their smallest.
     private double best(List<Currency> path, int shortest, int longest) {
         double best = path.size() < shortest ? 0 : factor(path);
         for (Currency next : CURRENCIES) {

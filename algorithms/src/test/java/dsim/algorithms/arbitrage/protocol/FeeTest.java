@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FeeTest {
 
-    /** A fee of 20 % exactly uses up a rate of 1.25, so the exchange has the weight 0. */
+    /// A fee of 20 % exactly uses up a rate of 1.25, so the exchange has the weight 0.
     @ParameterizedTest
     @CsvSource({"0, 1", "0.2, 1.25", "0.5, 2"})
     void weighsAsMuchAsTheRateThatItUsesUp(double share, BigDecimal rate) {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A rounded price is off by at most half a unit of its last digit. The rows give these halves, or 0 for exact prices. */
+/// A rounded price is off by at most half a unit of its last digit. The rows give these halves, or 0 for exact prices.
 class RoundingTest {
 
     @ParameterizedTest

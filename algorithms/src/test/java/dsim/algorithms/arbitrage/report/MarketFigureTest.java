@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MarketFigureTest {
 
-    /** A pair counts with both of its currencies or not at all, and a further pair of known currencies always fits. */
+    /// A pair counts with both of its currencies or not at all, and a further pair of known currencies always fits.
     @ParameterizedTest
     @CsvSource({"5, 5, 4, false", "4, 4, 2, true", "3, 3, 3, true", "2, 2, 1, true"})
     void keepsNoMoreCurrenciesThanTheDetector(int limit, int boxes, int lines, boolean omitsSome) {

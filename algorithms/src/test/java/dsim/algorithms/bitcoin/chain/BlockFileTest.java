@@ -63,7 +63,7 @@ class BlockFileTest {
         }
     }
 
-    /** The reserved zeros fill the size that the block's frame states, so the other blocks can be found. */
+    /// The reserved zeros fill the size that the block's frame states, so the other blocks can be found.
     @ParameterizedTest
     @ValueSource(ints = {4, 50, 100})
     void namesAHalfWrittenBlockBeforeReservedZeros(int written) throws MalformedMessageException {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class KnownBlocksTest {
 
-    /** A node sends 2,000 headers at a time, and the client stops at the message that contains its block. */
+    /// A node sends 2,000 headers at a time, and the client stops at the message that contains its block.
     @Test
     void areReachedByTheHeadersForEveryStudentId() {
         for (int height = 1; height < ClientConfig.HEIGHTS; height++) {

@@ -11,7 +11,7 @@ class Secp256k1Test {
 
     private static final String X_OF_GENERATOR = "79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
 
-    /** With the private key and the nonce 1, BIP 340's s is 1 plus the challenge. */
+    /// With the private key and the nonce 1, BIP 340's s is 1 plus the challenge.
     @Test
     void acceptsAKnownSchnorrSignatureOnlyWithItsOwnMessage() {
         ByteString key = ByteString.ofHex(X_OF_GENERATOR);
@@ -26,7 +26,8 @@ class Secp256k1Test {
         }
     }
 
-    /** If the private key and the nonce are both 1, the public key is the generator, r is its x coordinate, and s is r plus the hash. */
+    /// If the private key and the nonce are both 1, the public key is the generator, r is its x coordinate, and s is r
+    /// plus the hash.
     @Test
     void acceptsAKnownSignatureOnlyWithItsOwnKeyAndHash() {
         ByteString key = ByteString.ofHex("02" + X_OF_GENERATOR);

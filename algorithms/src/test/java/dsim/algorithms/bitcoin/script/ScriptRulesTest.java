@@ -26,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A case for each operation, rule and fault of scripts. The results are those that the BIPs and the operations' definitions demand. */
+/// A case for each operation, rule and fault of scripts. The results are those that the BIPs and the operations'
+/// definitions demand.
 class ScriptRulesTest {
 
     private static final ImmutableSet<ScriptRule> RULES = ImmutableSet.copyOf(ScriptRule.values());

@@ -17,12 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
-/** Signatures of each kind and type, made by an independent program for the first input of one transaction: see SOURCES.md. */
+/// Signatures of each kind and type, made by an independent program for the first input of one transaction: see
+/// SOURCES.md.
 class SignaturesTest {
 
     private static final ImmutableSet<ScriptRule> RULES = ImmutableSet.copyOf(ScriptRule.values());
 
-    /** What is changed after signing. */
+    /// What is changed after signing.
     private enum Change {
         NOTHING,
         LOCK_TIME,

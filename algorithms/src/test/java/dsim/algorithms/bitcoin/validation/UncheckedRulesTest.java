@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UncheckedRulesTest {
-    /** BIP 68: from version 2 and height 419,328 on, unless bit 31 of the sequence is set. */
+    /// BIP 68: from version 2 and height 419,328 on, unless bit 31 of the sequence is set.
     @ParameterizedTest
     @CsvSource({"2, 10, 419328, true", "1, 10, 419328, false", "2, 0x8000000a, 419328, false", "2, 10, 419327, false"})
     void nameRelativeLocksWhereABlockHasThem(int version, long sequence, int height, boolean isNamed)

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A node that has left or failed takes no further step towards the ring. */
+/// A node that has left or failed takes no further step towards the ring.
 class ChordNodeAwayTest {
 
     private static final Peer FIRST_NODE = new Peer(Envelope.ANY, address(8));

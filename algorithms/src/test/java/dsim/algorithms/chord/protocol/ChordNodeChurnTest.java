@@ -26,12 +26,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The random timers of a node: it repairs, looks up random keys, fails and returns. */
+/// The random timers of a node: it repairs, looks up random keys, fails and returns.
 class ChordNodeChurnTest {
 
     private static final int DRAWS = 400;
 
-    /** The mean of 400 exponential draws has a standard deviation of 5 % of the true mean. The tests allow four times as much. */
+    /// The mean of 400 exponential draws has a standard deviation of 5 % of the true mean. The tests allow four times
+    /// as much.
     private static final double TOLERANCE = 0.2;
 
     private static Ring ring(int... ids) {
@@ -41,7 +42,7 @@ class ChordNodeChurnTest {
         return ring;
     }
 
-    /** Fires a timer, and returns for how many milliseconds the node has waited for it. */
+    /// Fires a timer, and returns for how many milliseconds the node has waited for it.
     private static long awaitMillis(LoneNode node, Timer timer) {
         Duration before = node.context.uptime();
         node.fire(timer);
@@ -60,7 +61,7 @@ class ChordNodeChurnTest {
         assertEquals(Map.of(new Timer.Stabilise(0), Duration.ofSeconds(1)), node.context.timers());
     }
 
-    /** All 400 uniform draws miss the outer 5 % at one end with a probability of 0.95^400, or 1 in 800 million. */
+    /// All 400 uniform draws miss the outer 5 % at one end with a probability of 0.95^400, or 1 in 800 million.
     @Test
     void spreadsItsRepairsOverTheConfiguredRange() {
         Ring ring = new Ring(Beginning.COMPLETE, 8);
@@ -135,7 +136,7 @@ class ChordNodeChurnTest {
         assertEquals(List.of(), node.observed(Left.class));
     }
 
-    /** Thirty random draws miss one of three nodes with a probability below 3 · (2/3)^30, or 2 in 100,000. */
+    /// Thirty random draws miss one of three nodes with a probability below 3 · (2/3)^30, or 2 in 100,000.
     @Test
     void returnsThroughARandomOtherNode() {
         LoneNode node = ring(8, 21, 26, 32).start(21);
@@ -148,7 +149,7 @@ class ChordNodeChurnTest {
                 Set.of(address(8), address(26), address(32)), Set.copyOf(Lists.transform(node.takeSaid(), Said::to)));
     }
 
-    /** The identifiers with which the only node of a ring returns from its first two failures. */
+    /// The identifiers with which the only node of a ring returns from its first two failures.
     private static List<BigInteger> identifiersAfterFailures(Identifiers identifiers) {
         Ring ring = ring(8);
         ring.bits = 16;
@@ -162,7 +163,7 @@ class ChordNodeChurnTest {
                 .toList();
     }
 
-    /** The identifiers are the last four digits that {@code sha1sum} prints for n8:1#1 and n8:1#2. */
+    /// The identifiers are the last four digits that `sha1sum` prints for n8:1#1 and n8:1#2.
     @Test
     void returnsAsAnotherMemberEachTime() {
         assertEquals(List.of(id(0x3c94), id(0xb260)), identifiersAfterFailures(Identifiers.ADDRESS));

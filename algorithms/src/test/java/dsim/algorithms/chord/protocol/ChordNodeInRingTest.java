@@ -47,15 +47,13 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * One node of the ring that the Chord paper draws (I. Stoica et al., IEEE/ACM Trans. Networking 11(1), 2003). Identifiers have six bits,
- * and node 8 has the fingers 14, 21, 32 and 42.
- */
+/// One node of the ring that the Chord paper draws (I. Stoica et al., IEEE/ACM Trans. Networking 11(1), 2003).
+/// Identifiers have six bits, and node 8 has the fingers 14, 21, 32 and 42.
 class ChordNodeInRingTest {
 
     private static final ImmutableMap<String, String> RED = ImmutableMap.of("colour", "red");
 
-    /** The nodes are out of order, because a scenario need not list them by identifier. */
+    /// The nodes are out of order, because a scenario need not list them by identifier.
     private final Ring ring = new Ring(Beginning.COMPLETE, 42, 8, 56, 1, 32, 14, 51, 21, 48, 38);
 
     private static Neighbours neighbours(int predecessor, int successor) {
@@ -87,7 +85,8 @@ class ChordNodeInRingTest {
 
     // ---- lookups
 
-    /** Node 8 owns (1, 8], and its successor owns (8, 14]. A finger precedes an identifier only if it is strictly before it. */
+    /// Node 8 owns (1, 8], and its successor owns (8, 14]. A finger precedes an identifier only if it is strictly
+    /// before it.
     static Stream<Arguments> knowledgeOfNode8() {
         return Stream.of(
                 arguments(2, new Found(peers(8), peers())),

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** How a node founds a ring or joins one. Node 8 is the first node of the scenario. */
+/// How a node founds a ring or joins one. Node 8 is the first node of the scenario.
 class ChordNodeJoinTest {
 
     private static final Linked FOUNDED = new Linked(peer(8), Optional.empty(), peers(8));
@@ -40,7 +40,7 @@ class ChordNodeJoinTest {
 
     private final Ring ring = new Ring(Beginning.EMPTY, 8, 21, 26, 32);
 
-    /** The nodes through which a node tries to join, if no node ever answers. */
+    /// The nodes through which a node tries to join, if no node ever answers.
     private static List<Address> contacts(LoneNode node, int attempts) {
         List<Address> contacts = new ArrayList<>();
         for (int i = 0; i < attempts; i++) {
@@ -64,7 +64,7 @@ class ChordNodeJoinTest {
         assertEquals(List.of(), node.takeSaid());
     }
 
-    /** The paper's example: node 26 joins between 21 and 32, and has no predecessor yet. */
+    /// The paper's example: node 26 joins between 21 and 32, and has no predecessor yet.
     @Test
     void looksUpItsOwnIdentifierAndNotifiesTheOwner() {
         LoneNode node = ring.start(26);
@@ -122,7 +122,7 @@ class ChordNodeJoinTest {
         assertEquals(addresses(8, 8, 8, 8, 8, 8), contacts(ring.start(26), 6));
     }
 
-    /** Thirty random draws miss one of three nodes with a probability below 3 · (2/3)^30, or 2 in 100,000. */
+    /// Thirty random draws miss one of three nodes with a probability below 3 · (2/3)^30, or 2 in 100,000.
     @Test
     void joinsThroughRandomOtherNodesAfterACrash() {
         ring.begin = Beginning.COMPLETE;

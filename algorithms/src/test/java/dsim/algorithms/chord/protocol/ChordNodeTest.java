@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The second of three nodes, alone. The other nodes say only what a test lets them say. */
+/// The second of three nodes, alone. The other nodes say only what a test lets them say.
 class ChordNodeTest {
 
     private static final ImmutableList<Address> NODES =
@@ -49,7 +49,7 @@ class ChordNodeTest {
         return ring.startActor(context);
     }
 
-    /** A node's address has the same hash as the node, so the node owns this key. */
+    /// A node's address has the same hash as the node, so the node owns this key.
     private static Request lookUp(Address owner) {
         return new Request(new Action.Lookup(owner.toString()));
     }

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes with two members each: node 8 runs the members 8 and 40, and node 21 runs the members 21 and 50. */
+/// Two nodes with two members each: node 8 runs the members 8 and 40, and node 21 runs the members 21 and 50.
 class ChordNodeWithVirtualMembersTest {
 
     private static final Peer MEMBER_40 = new Peer(id(40), address(8));
@@ -44,7 +44,7 @@ class ChordNodeWithVirtualMembersTest {
         return ring;
     }
 
-    /** The identifiers are the last four digits that {@code sha1sum} prints for n8:1, n8:1/1 and n8:1/2. */
+    /// The identifiers are the last four digits that `sha1sum` prints for n8:1, n8:1/1 and n8:1/2.
     @Test
     void hashesItsAddressAndTheNumberOfEachFurtherMember() {
         Ring ring = new Ring(Beginning.COMPLETE, 8);
@@ -73,7 +73,7 @@ class ChordNodeWithVirtualMembersTest {
         assertEquals(List.of(), node.takeSaid());
     }
 
-    /** The digests of n8:1 and n8:1/1 both end in the digit 7, so with three bits both members have the identifier 7. */
+    /// The digests of n8:1 and n8:1/1 both end in the digit 7, so with three bits both members have the identifier 7.
     @Test
     void triesAgainLaterIfItsSecondMemberCannotJoinItsFirst() {
         Ring ring = ring(Beginning.EMPTY);
@@ -129,7 +129,7 @@ class ChordNodeWithVirtualMembersTest {
         assertEquals(List.of(new Said(peer(8), new GetNeighbours())), node.takeSaid());
     }
 
-    /** Starts node 21. Its first member gets no answer, and its second member joins before member 8. */
+    /// Starts node 21. Its first member gets no answer, and its second member joins before member 8.
     private static LoneNode withOnlyMember50Joined() {
         LoneNode node = ring(Beginning.EMPTY).start(21);
         node.timeOut(peer(8));

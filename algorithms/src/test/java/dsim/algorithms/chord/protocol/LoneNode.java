@@ -26,15 +26,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/**
- * A started {@link ChordNode} on a {@link RecordingContext}. The test plays all other nodes, and need not know the numbers of the calls that
- * it answers.
- */
+/// A started [ChordNode] on a [RecordingContext]. The test plays all other nodes, and need not know the numbers of the
+/// calls that it answers.
 final class LoneNode {
 
     static final Peer CLIENT = new Peer(BigInteger.ZERO, Address.of("client", 1));
 
-    /** A request or an answer that the node has sent, without its envelope. */
+    /// A request or an answer that the node has sent, without its envelope.
     record Said(Address to, Body body) {
 
         Said(Peer to, Body body) {
@@ -42,7 +40,8 @@ final class LoneNode {
         }
     }
 
-    /** The nodes of a ring and their {@link ChordConfig}. A test changes the fields that matter to it before it starts a node. */
+    /// The nodes of a ring and their [ChordConfig]. A test changes the fields that matter to it before it starts a
+    /// node.
     static final class Ring {
         final ImmutableList<Address> nodes;
         Placement placement;
@@ -59,7 +58,7 @@ final class LoneNode {
         Optional<Duration> session = Optional.empty();
         Duration absence = Duration.ofMinutes(1);
 
-        /** Creates a ring in which each node is named after its identifier, such as n8. */
+        /// Creates a ring in which each node is named after its identifier, such as n8.
         Ring(Beginning begin, int... ids) {
             this.begin = begin;
             this.nodes = IntStream.of(ids).mapToObj(LoneNode::address).collect(toImmutableList());
@@ -128,7 +127,7 @@ final class LoneNode {
         return Address.of("n" + node, 1);
     }
 
-    /** The member of the node that is named after this identifier. */
+    /// The member of the node that is named after this identifier.
     static Peer peer(int id) {
         return new Peer(id(id), address(id));
     }
@@ -149,7 +148,7 @@ final class LoneNode {
         actor.onMessage(from.address(), message);
     }
 
-    /** Delivers a request that expects an answer from any member of the node. */
+    /// Delivers a request that expects an answer from any member of the node.
     void ask(Peer from, Body question) {
         receive(from, new Envelope(Envelope.ANY, from, 1, question));
     }
@@ -158,13 +157,13 @@ final class LoneNode {
         ask(CLIENT, new Body.Perform(action));
     }
 
-    /** Answers the oldest open call to a peer's node. */
+    /// Answers the oldest open call to a peer's node.
     void answer(Peer from, Body answer) {
         Envelope request = takeOpenCall(from);
         receive(from, new Envelope(request.from().id(), from, -request.call(), answer));
     }
 
-    /** Lets the oldest open call to a peer's node time out. */
+    /// Lets the oldest open call to a peer's node time out.
     void timeOut(Peer silent) {
         fire(new Timer.Silence(takeOpenCall(silent).call()));
     }
@@ -179,7 +178,7 @@ final class LoneNode {
 
     // ---- effects
 
-    /** The messages that the node has sent and that the test has not taken yet, oldest first. */
+    /// The messages that the node has sent and that the test has not taken yet, oldest first.
     ImmutableList<Effect.Sent> takeSent() {
         collectEffects();
         ImmutableList<Effect.Sent> taken = ImmutableList.copyOf(sent);
@@ -187,14 +186,14 @@ final class LoneNode {
         return taken;
     }
 
-    /** Like {@link #takeSent}, but without the envelopes. */
+    /// Like [#takeSent], but without the envelopes.
     ImmutableList<Said> takeSaid() {
         return takeSent().stream()
                 .map(each -> new Said(each.to(), ((Envelope) each.message()).body()))
                 .collect(toImmutableList());
     }
 
-    /** All observations of one type since the node started, oldest first. */
+    /// All observations of one type since the node started, oldest first.
     <O extends Observation> ImmutableList<O> observed(Class<O> type) {
         collectEffects();
         return observations.stream().filter(type::isInstance).map(type::cast).collect(toImmutableList());

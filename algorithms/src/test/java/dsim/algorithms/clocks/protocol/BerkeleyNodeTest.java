@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The second of three nodes, alone. */
+/// The second of three nodes, alone.
 class BerkeleyNodeTest {
 
     private static final Address FIRST = Address.of("n1", 1);
@@ -85,7 +85,7 @@ class BerkeleyNodeTest {
         return new Correct(round, Duration.ofMinutes(minutes), Duration.ZERO);
     }
 
-    /** The average of 0, +25 and −10 minutes is +5 minutes. */
+    /// The average of 0, +25 and −10 minutes is +5 minutes.
     @Test
     void movesAllClocksToTheAverageAsSoonAsAllHaveAnswered() {
         becomeMaster();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A master with two slaves, whose clocks are 40 s ahead and 10 s behind. */
+/// A master with two slaves, whose clocks are 40 s ahead and 10 s behind.
 class CourseMasterTest {
 
     private static final Address AHEAD = Address.of("ahead", 1);
@@ -98,7 +98,7 @@ class CourseMasterTest {
         assertEquals(List.of(new TimerSet(Timer.ROUND, Duration.ofSeconds(4))), context.take());
     }
 
-    /** The first round is at 2 s. The mean offset is 10 s with the master, and 15 s without it. */
+    /// The first round is at 2 s. The mean offset is 10 s with the master, and 15 s without it.
     @ParameterizedTest
     @CsvSource({"CORRECT, 12, 12", "MASTER_LEFT_OUT, 17, 2", "SIGN_REVERSED, -13, 2"})
     void sendsTheAverageAndFollowsOnlyTheCorrectAverage(Average average, int sentSecond, int ownSecond) {
@@ -135,7 +135,7 @@ class CourseMasterTest {
                 context.take(Sent.class));
     }
 
-    /** At 12 s the slave reports 42 s. The mean of +30 s and the master's 0 s is 15 s, and the round is at 16 s. */
+    /// At 12 s the slave reports 42 s. The mean of +30 s and the master's 0 s is 15 s, and the round is at 16 s.
     @Test
     void countsACrossingReportIfCountOnceIsOff() {
         CourseMaster master = afterFirstRound(
@@ -148,7 +148,8 @@ class CourseMasterTest {
         assertEquals(List.of(setTo(AHEAD, 31)), context.take(Sent.class));
     }
 
-    /** The first round sets all clocks to 12 s. The second round is at 16 s, and the silent slave's old offset no longer counts. */
+    /// The first round sets all clocks to 12 s. The second round is at 16 s, and the silent slave's old offset no
+    /// longer counts.
     @Test
     void correctsOnlyTheSlavesThatHaveReportedSinceTheLastRound() {
         CourseMaster master = afterFirstRound(Average.CORRECT);
@@ -160,7 +161,7 @@ class CourseMasterTest {
         assertEquals(List.of(setTo(BEHIND, 16)), context.take(Sent.class));
     }
 
-    /** The second round is at 6 s, and uses the mean offset of 15 s again. */
+    /// The second round is at 6 s, and uses the mean offset of 15 s again.
     @ParameterizedTest
     @CsvSource({"MASTER_LEFT_OUT, 21", "SIGN_REVERSED, -9"})
     void keepsUsingOldReportsIfItImitatesAPublishedProgram(Average average, int sentSecond) {
@@ -172,7 +173,7 @@ class CourseMasterTest {
         assertEquals(List.of(setTo(AHEAD, sentSecond), setTo(BEHIND, sentSecond)), context.take(Sent.class));
     }
 
-    /** The mean of +40 s and the master's 0 s is 20 s, and the round is at 2 s. */
+    /// The mean of +40 s and the master's 0 s is 20 s, and the round is at 2 s.
     @Test
     void countsOnlyTheLatestReportOfASlave() {
         CourseMaster master = started(Average.CORRECT, CourseFormat.Dialect.REPORT);
@@ -184,7 +185,7 @@ class CourseMasterTest {
         assertEquals(List.of(setTo(AHEAD, 22)), context.take(Sent.class));
     }
 
-    /** The mean of −10 s and the master's 0 s is −5 s, and the round is at 2 s. */
+    /// The mean of −10 s and the master's 0 s is −5 s, and the round is at 2 s.
     @Test
     void leavesADisconnectedSlaveOutOfTheAverage() {
         CourseMaster master = started(Average.CORRECT, CourseFormat.Dialect.REPORT);
@@ -197,7 +198,7 @@ class CourseMasterTest {
         assertEquals(List.of(setTo(BEHIND, -3)), context.take(Sent.class));
     }
 
-    /** A slewed clock runs at most 10 % fast, so it gains 10 ms in each step of 100 ms. */
+    /// A slewed clock runs at most 10 % fast, so it gains 10 ms in each step of 100 ms.
     @Test
     void slewsItsOwnClockInSmallSteps() {
         CourseMaster master = afterFirstRound(
@@ -210,7 +211,7 @@ class CourseMasterTest {
         assertEquals(Duration.ofMillis(2100), context.uptime());
     }
 
-    /** A master that has asked both slaves at 4 s, and has no answer yet. */
+    /// A master that has asked both slaves at 4 s, and has no answer yet.
     private CourseMaster afterFirstQuestions() {
         CourseMaster master = started(Average.CORRECT, CourseFormat.Dialect.ASK);
         master.onMessage(AHEAD, new Connected());
@@ -221,7 +222,7 @@ class CourseMasterTest {
         return master;
     }
 
-    /** The mean offset is 10 s, so the corrections are 10 − (−10) and 10 − 40 seconds. */
+    /// The mean offset is 10 s, so the corrections are 10 − (−10) and 10 − 40 seconds.
     @Test
     void sendsEachSlaveItsOwnCorrectionInTheOrderOfTheAnswers() {
         CourseMaster master = afterFirstQuestions();
@@ -247,7 +248,7 @@ class CourseMasterTest {
         assertEquals(List.of(new Sent(BEHIND, new AskOffset(Instant.ofEpochSecond(8)))), context.take(Sent.class));
     }
 
-    /** The slave is so slow that it has been asked twice when its first answer arrives. */
+    /// The slave is so slow that it has been asked twice when its first answer arrives.
     @Test
     void discardsTheAnswerToAQuestionFromBeforeTheCorrection() {
         CourseMaster master = afterFirstQuestions();

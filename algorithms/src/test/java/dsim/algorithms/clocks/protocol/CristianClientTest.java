@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A client alone, with three tries. By Cristian's rule, the time is the server's answer plus half of the round trip. */
+/// A client alone, with three tries. By Cristian's rule, the time is the server's answer plus half of the round trip.
 class CristianClientTest {
 
     private static final Address SERVER = Address.of("server", 1);
@@ -54,7 +54,7 @@ class CristianClientTest {
         return client;
     }
 
-    /** Answers the open request with a time that is ahead of the client's clock when it arrives. */
+    /// Answers the open request with a time that is ahead of the client's clock when it arrives.
     private void answer(CristianClient client, int roundTripMillis, int aheadMillis) {
         TimeRequest request =
                 (TimeRequest) Iterables.getOnlyElement(context.take(Sent.class)).message();

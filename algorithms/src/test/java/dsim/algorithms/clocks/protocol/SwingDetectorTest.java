@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The corrections come from the arithmetic of a master, or from a live run. */
+/// The corrections come from the arithmetic of a master, or from a live run.
 class SwingDetectorTest {
 
     private static List<String> suspicions(List<Double> corrections) {
@@ -24,7 +24,8 @@ class SwingDetectorTest {
         return suspicions;
     }
 
-    /** The corrections of slaves that are 40 s ahead of a master with the wrong sign, if a share of their reports arrives a round late. */
+    /// The corrections of slaves that are 40 s ahead of a master with the wrong sign, if a share of their reports
+    /// arrives a round late.
     private static List<Double> withWrongSign(double lateShare) {
         List<Double> corrections = new ArrayList<>();
         double offset = 40;
@@ -44,7 +45,7 @@ class SwingDetectorTest {
         assertEquals(1, suspicions(withWrongSign(lateShare)).size());
     }
 
-    /** A second slave joined before the fourth round, and the master read each of its reports just after a round. */
+    /// A second slave joined before the fourth round, and the master read each of its reports just after a round.
     @Test
     void namesAPythonMasterWithTheWrongSign() {
         List<Double> seen = List.of(-49.63, 49.619, -49.62, 57.224, -28.61, -21.987, 25.288, -1.655, -11.816, 6.735);
@@ -52,7 +53,7 @@ class SwingDetectorTest {
         assertEquals(1, suspicions(seen).size());
     }
 
-    /** If one of two reports is late, a master with the right sign takes back half of each correction. */
+    /// If one of two reports is late, a master with the right sign takes back half of each correction.
     @Test
     void isSureOfTheSignOnlyIfTheSwingDoesNotDieOut() {
         String undamped = suspicions(withWrongSign(0)).getFirst();
@@ -61,7 +62,8 @@ class SwingDetectorTest {
         assertTrue(damped.startsWith(undamped + ", or "), damped);
     }
 
-    /** Joins can imitate any corrections, so no rule is free of false alarms. Each class fills twelve rounds with joins. */
+    /// Joins can imitate any corrections, so no rule is free of false alarms. Each class fills twelve rounds with
+    /// joins.
     @ParameterizedTest
     @CsvSource({"5", "12", "30"})
     void suspectsACorrectMasterInFewerThanOneOfAThousandClasses(int slaves) {

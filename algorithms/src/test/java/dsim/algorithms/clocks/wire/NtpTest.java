@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The packets follow RFC 4330, section 4. The dates come from RFC 5905, figure 4. */
+/// The packets follow RFC 4330, section 4. The dates come from RFC 5905, figure 4.
 class NtpTest {
 
     private static final String ORIGIN = "0000000000000007";

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A higher member that sends its ELECTION to this member, and then waits for it, has the opposite order. */
+/// A higher member that sends its ELECTION to this member, and then waits for it, has the opposite order.
 class ElectionsFromAboveTest {
 
     private static final ProcessId SELF = new ProcessId(100, 1_000_001);
@@ -107,7 +107,7 @@ class ElectionsFromAboveTest {
         assertEquals(Optional.empty(), conflicts.doubt());
     }
 
-    /** The same member may ask in each round, so only the ELECTIONs of one round count as different members. */
+    /// The same member may ask in each round, so only the ELECTIONs of one round count as different members.
     @ParameterizedTest
     @CsvSource({"1, false", "2, true"})
     void areCountedPerRoundIfTheyNameNoSender(int perRound, boolean isMajority) {
@@ -155,7 +155,7 @@ class ElectionsFromAboveTest {
         assertEquals(List.of(), conflicts.warnings());
     }
 
-    /** If a higher member answers, an ELECTION without a sender may have come from above, and shows no order. */
+    /// If a higher member answers, an ELECTION without a sender may have come from above, and shows no order.
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void remainPossibleIfAHigherMemberAnswers(boolean isAnswerInElection) {

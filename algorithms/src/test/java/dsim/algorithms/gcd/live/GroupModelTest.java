@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A recorded member follows another program from second 1, and misses it at second 3. The model is 5 s ahead. */
+/// A recorded member follows another program from second 1, and misses it at second 3. The model is 5 s ahead.
 class GroupModelTest {
 
     private static final ProcessId OWN = new ProcessId(1, 1);

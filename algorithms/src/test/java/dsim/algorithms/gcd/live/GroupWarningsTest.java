@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The live commands say why another program has stayed outside the group. */
+/// The live commands say why another program has stayed outside the group.
 class GroupWarningsTest {
 
     private static TraceEvent event(Kind kind, Object subject) {

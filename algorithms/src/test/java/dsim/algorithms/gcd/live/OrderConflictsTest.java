@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A lower member announces itself. The opposite order is advised unless that member's ELECTION has shown the same order. */
+/// A lower member announces itself. The opposite order is advised unless that member's ELECTION has shown the same
+/// order.
 class OrderConflictsTest {
 
     private static final ProcessId SELF = new ProcessId(300, 1_000_001);

@@ -17,7 +17,7 @@ import dsim.trace.TraceEvent.Kind;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The answer calls a member of another program the winner only if a message points to that member. */
+/// The answer calls a member of another program the winner only if a message points to that member.
 class GroupAnswerTest {
 
     private static final ProcessId HIGH = new ProcessId(365, 9_000_001);

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The loser of a live election sees the members, including itself, and what it knows of the winner. */
+/// The loser of a live election sees the members, including itself, and what it knows of the winner.
 class LosersAnswerTest {
 
     private static final ProcessId OWN = new ProcessId(365, 9_999_999);

@@ -18,7 +18,8 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A pause counts if it is longer than the fatal number of liveness periods of 13 s, whichever clock shows it, and if a neighbour was awake. */
+/// A pause counts if it is longer than the fatal number of liveness periods of 13 s, whichever clock shows it, and if a
+/// neighbour was awake.
 class PeerSleepTest {
 
     private static final Address SELF = Address.of("peer1", 1);

@@ -21,12 +21,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The numbers that the answer of {@code measure alpha} quotes for overlays with given degrees. */
+/// The numbers that the answer of `measure alpha` quotes for overlays with given degrees.
 class AlphaAnswerTest {
 
     private static final Pattern DECIMAL = Pattern.compile("[0-9]+\\.[0-9]+");
 
-    /** Most peers have 2 links, and all others have 3, 4 or 20. No power law has such a gap. */
+    /// Most peers have 2 links, and all others have 3, 4 or 20. No power law has such a gap.
     private static final Tally GAPPED = Tally.ofCounts(Map.of(2.0, 730L, 3.0, 70L, 4.0, 70L, 20.0, 130L));
 
     private static final Tally FOUR_PEERS = Tally.of(new int[] {1, 2, 2, 3});
@@ -58,7 +58,7 @@ class AlphaAnswerTest {
                 .toList();
     }
 
-    /** The usual fit takes the degrees 2, 2 and 3, so α = 1 + 3 / ln(3/2) = 8.40. The lab claims 4.8. */
+    /// The usual fit takes the degrees 2, 2 and 3, so α = 1 + 3 / ln(3/2) = 8.40. The lab claims 4.8.
     @Test
     void putsTheMeasuredAlphaOfTheTopHalfAfterTheClaim() {
         AlphaReport report = report(Attachment.Rule.TOP_HALF, OverlayFits.Shape.EVEN, FOUR_PEERS, Optional.empty());
@@ -66,7 +66,7 @@ class AlphaAnswerTest {
         assertEquals(List.of(4.8, 8.40), decimalsIn(answer(report)));
     }
 
-    /** The top half of 40 peers has each degree from 1 to 39, and the degree 20 twice. That is no power law. */
+    /// The top half of 40 peers has each degree from 1 to 39, and the degree 20 twice. That is no power law.
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void refutesTheClaimForEvenlySpreadDegrees(boolean hasDefaultRules) {
@@ -88,7 +88,7 @@ class AlphaAnswerTest {
         assertFalse(decimalsIn(fitted).isEmpty(), fitted);
     }
 
-    /** Barabási and Albert's rule has α = 3. */
+    /// Barabási and Albert's rule has α = 3.
     @Test
     void quotesTheExactLawEvenIfTheDegreesHaveNoFit() {
         Choices choices = SimulatedRule.BY_DEGREE.choices(10, 500, new Random(1));
@@ -98,10 +98,8 @@ class AlphaAnswerTest {
         assertEquals(3, decimalsIn(answer).getFirst(), 0.2);
     }
 
-    /**
-     * In Barabási and Albert's law for 2 links, a share of 6 / (k (k + 1)) has k links or more. The overlay differs most
-     * at k = 3, where its share is 0.27 instead of 0.5.
-     */
+    /// In Barabási and Albert's law for 2 links, a share of 6 / (k (k + 1)) has k links or more. The overlay differs
+    /// most at k = 3, where its share is 0.27 instead of 0.5.
     @Test
     void statesTheDistanceFromTheExactDistributionIfTheTestRejectsThePowerLaw() {
         List<String> remarks =
@@ -113,7 +111,7 @@ class AlphaAnswerTest {
                 AlphaAnswer.remarks(preferential(FOUR_PEERS, Optional.empty())).paragraphs());
     }
 
-    /** With m links and the weight k + a, theory has α = 3 + a/m. */
+    /// With m links and the weight k + a, theory has α = 3 + a/m.
     @ParameterizedTest
     @CsvSource({"2, 2.5", "4, 2.75"})
     void recommendsTheWeightThatGivesAnAlphaBelowThree(int links, double alpha) {
@@ -139,7 +137,7 @@ class AlphaAnswerTest {
         assertEquals(3 + 1.5 / 2, quoted.getLast());
     }
 
-    /** The claim is about 20 or more peers with two links each. The usual fit gives 1 + n / (n/2 ln(4/2)) = 3.89. */
+    /// The claim is about 20 or more peers with two links each. The usual fit gives 1 + n / (n/2 ln(4/2)) = 3.89.
     @ParameterizedTest
     @CsvSource({
         "CAPPED_RANDOM, 2, 20, true",

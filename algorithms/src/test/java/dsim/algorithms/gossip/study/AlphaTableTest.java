@@ -15,13 +15,13 @@ import java.util.OptionalDouble;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The p-values in the tables of {@code measure alpha}. */
+/// The p-values in the tables of `measure alpha`.
 class AlphaTableTest {
 
-    /** No sample from a power law has such a gap between its degrees. */
+    /// No sample from a power law has such a gap between its degrees.
     private static final Tally GAPPED = Tally.ofCounts(Map.of(2.0, 730L, 3.0, 70L, 4.0, 70L, 20.0, 130L));
 
-    /** If none of n samples fits as badly as the data, the test has only seen that p is below 1/n. */
+    /// If none of n samples fits as badly as the data, the test has only seen that p is below 1/n.
     @ParameterizedTest
     @CsvSource({"20, <0.05", "500, <0.002"})
     void showsABoundInsteadOfZero(int samples, String bound) {

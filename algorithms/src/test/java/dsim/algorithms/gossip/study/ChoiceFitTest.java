@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares the fit with a slow likelihood that visits every peer at every choice. */
+/// Compares the fit with a slow likelihood that visits every peer at every choice.
 class ChoiceFitTest {
 
     private static final int PEERS = 150;
@@ -68,7 +68,8 @@ class ChoiceFitTest {
         }
     }
 
-    /** The weight m + t(k − 2m) is zero for the fewest links at the largest t, and for the most links at the smallest t. */
+    /// The weight m + t(k − 2m) is zero for the fewest links at the largest t, and for the most links at the smallest
+    /// t.
     @Test
     void allowsNoNegativeWeight() {
         grow(SimulatedRule.BY_DEGREE_THREE_LINKS);
@@ -83,7 +84,7 @@ class ChoiceFitTest {
         assertEquals(-3.0 / (most - 6), weights.tMin(), 1e-12);
     }
 
-    /** Among the peers with at least k links, Barabási and Albert's law gives k/(k + 2) of them more links. */
+    /// Among the peers with at least k links, Barabási and Albert's law gives k/(k + 2) of them more links.
     @Test
     void predictsTheDegreesOfTheory() {
         ChoiceFit fit = new ChoiceFit(
@@ -164,7 +165,7 @@ class ChoiceFitTest {
         assertTrue(fit.groups().size() > 5);
     }
 
-    /** Efron's likelihood, relative to blind choices. */
+    /// Efron's likelihood, relative to blind choices.
     private double logLikelihood(double t, double[] offsets) {
         double m = choices.linksPerPeer();
         int[] degrees = new int[PEERS];

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the numbers of links say, and what one study of each rule concludes. {@link PreferenceLawTest} has the rates. */
+/// What the numbers of links say, and what one study of each rule concludes. [PreferenceLawTest] has the rates.
 class ChoicesTest {
 
-    /** The first third of the newcomers does not count. */
+    /// The first third of the newcomers does not count.
     @ParameterizedTest
     @CsvSource({
         "9 1 2 2 2 2, 2, false, false",
@@ -35,7 +35,7 @@ class ChoicesTest {
         assertEquals(haveTail, choices.haveLinksATail());
     }
 
-    /** The growth must exceed 30 %, and three standard errors. */
+    /// The growth must exceed 30 %, and three standard errors.
     @ParameterizedTest
     @CsvSource({
         "0 1 2 10 10 10 14 14 14, 1, true",
@@ -74,7 +74,7 @@ class ChoicesTest {
                 found.shortfall().isPresent());
     }
 
-    /** The first peers have made fewer links, so this rule favours them for ever, and they get the highest degrees. */
+    /// The first peers have made fewer links, so this rule favours them for ever, and they get the highest degrees.
     @Test
     void aFixedWeightOfTheFirstPeersIsNoPreference() {
         Random random = new Random(1);
@@ -97,7 +97,7 @@ class ChoicesTest {
         assertTrue(2.7 < law.low() && law.low() < 3 && 3 < law.high() && law.high() < 3.3, law.text());
     }
 
-    /** A preference is none below t = 0.25, and sure above t = 0.1. So an interval decides if it is narrower than 0.15. */
+    /// A preference is none below t = 0.25, and sure above t = 0.1. So an interval decides if it is narrower than 0.15.
     @Test
     void theirShortfallMakesTheIntervalNarrowEnough() {
         Random random = new Random(1);

@@ -23,16 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The vote of the overlays. Each letter stands for one overlay: y passes the test, r is rejected, and s has a short tail. A capital letter
- * means that all its degrees together are exponential.
- */
+/// The vote of the overlays. Each letter stands for one overlay: y passes the test, r is rejected, and s has a short
+/// tail. A capital letter means that all its degrees together are exponential.
 class ConclusionTest {
 
     private static final Tally LONG_TAIL = falling(1000);
     private static final Tally SHORT_TAIL = falling(20);
 
-    /** The number of peers with degree k falls like k to the power of −3. */
+    /// The number of peers with degree k falls like k to the power of −3.
     private static Tally falling(int leaves) {
         Map<Double, Long> peers = new TreeMap<>();
         for (double k = 1; leaves / (k * k * k) >= 0.5; k++) {
@@ -109,7 +107,7 @@ class ConclusionTest {
         assertEquals(expected, alpha.conclusion());
     }
 
-    /** The fit of the degrees gives α = 3.00. A reader would take that number for a "yes". */
+    /// The fit of the degrees gives α = 3.00. A reader would take that number for a "yes".
     @ParameterizedTest
     @CsvSource({
         "TOO_FEW, yyyyy, builds a power law, true",
@@ -134,7 +132,7 @@ class ConclusionTest {
         assertEquals(showsFit, String.join(" ", answer).contains("α = 3"), answer.toString());
     }
 
-    /** Barabási and Albert's rule has α = 3. */
+    /// Barabási and Albert's rule has α = 3.
     @ParameterizedTest
     @CsvSource({"LINEAR, false", "PROBABLY_LINEAR, true"})
     void quotesTheExactLawWithItsCertainty(Preference.Kind kind, boolean isOnlyProbable) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MedianAlphaTest {
 
-    /** The more leaves an overlay has beside its ten other peers, the steeper its distribution, and the larger its α. */
+    /// The more leaves an overlay has beside its ten other peers, the steeper its distribution, and the larger its α.
     private static Tally overlay(long leaves) {
         return Tally.ofCounts(Map.of(1.0, leaves, 2.0, 10L));
     }
@@ -34,7 +34,7 @@ class MedianAlphaTest {
         assertTrue(alpha.middle().study().fit().alpha() < alpha.median().value());
     }
 
-    /** The ranks come from the tables of the sign test, for 95 %. Five values have no such ranks, and get their range. */
+    /// The ranks come from the tables of the sign test, for 95 %. Five values have no such ranks, and get their range.
     @ParameterizedTest
     @CsvSource({"5, 1, 5", "6, 1, 6", "8, 1, 8", "9, 2, 8", "12, 3, 10", "20, 6, 15", "30, 10, 21", "100, 40, 61"})
     void takesTheIntervalFromTheRanks(int overlays, int low, int high) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A few weak peers do not make a preferential overlay exponential. Use {@code -Dseed} for other overlays. */
+/// A few weak peers do not make a preferential overlay exponential. Use `-Dseed` for other overlays.
 @Tag("proof")
 class QuotedAlphaTest {
 
@@ -49,7 +49,8 @@ class QuotedAlphaTest {
         assertTrue(right >= least, right + " of " + OVERLAYS);
     }
 
-    /** Without the bootstrap, no overlay is rejected first, so this counts every overlay that could be called exponential. */
+    /// Without the bootstrap, no overlay is rejected first, so this counts every overlay that could be called
+    /// exponential.
     private long exponential(int peers, boolean isPreferential, Change change) {
         PowerLawStudy.Plan plan = PowerLawStudy.Plan.discrete(0, Seed.of(1));
         return Stream.generate(() -> degrees(grown(peers, isPreferential), peers, change))
@@ -61,7 +62,7 @@ class QuotedAlphaTest {
                 .count();
     }
 
-    /** The ends of all links, in pairs. A random end is a peer drawn in proportion to its degree (Barabási and Albert). */
+    /// The ends of all links, in pairs. A random end is a peer drawn in proportion to its degree (Barabási and Albert).
     private List<Integer> grown(int peers, boolean isPreferential) {
         List<Integer> ends = new ArrayList<>(List.of(1, 0, 2, 0, 2, 1));
         for (int peer = 3; peer < peers; peer++) {

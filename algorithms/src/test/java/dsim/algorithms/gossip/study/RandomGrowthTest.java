@@ -25,7 +25,7 @@ class RandomGrowthTest {
         return new Rng(StreamKey.of(Seed.of(seed), "overlay"));
     }
 
-    /** The oracle is the rule as a peer applies it to its list. */
+    /// The oracle is the rule as a peer applies it to its list.
     @ParameterizedTest
     @CsvSource({
         "UNIFORM, 1, 0",
@@ -64,10 +64,8 @@ class RandomGrowthTest {
         }
     }
 
-    /**
-     * With two links, the share of peers with a degree of k or more is 6/(k(k + 1)). The discrete fit of that distribution from x_min = 10
-     * up is 2.877.
-     */
+    /// With two links, the share of peers with a degree of k or more is 6/(k(k + 1)). The discrete fit of that
+    /// distribution from x_min = 10 up is 2.877.
     @Tag("proof")
     @Test
     void followsTheExactDistributionWithAMillionPeers() {

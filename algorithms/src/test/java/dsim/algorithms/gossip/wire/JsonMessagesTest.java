@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** JSON as RFC 8259 allows it, and as Python's {@code json.dumps} writes it with various options. */
+/// JSON as RFC 8259 allows it, and as Python's `json.dumps` writes it with various options.
 class JsonMessagesTest {
     private static final Address PEER = Address.of("127.0.0.1", 6000);
     private static final Form FRAMED = new Form(Dialect.FRAMED_JSON, "");

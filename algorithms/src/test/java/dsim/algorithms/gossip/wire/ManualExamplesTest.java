@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each dialect reads the examples that the manual gives for it. */
+/// Each dialect reads the examples that the manual gives for it.
 class ManualExamplesTest {
 
     private static final Path MANUAL = Path.of("src/main/java/dsim/algorithms/gossip/README.md");

@@ -8,7 +8,7 @@ import dsim.algorithms.gossip.wire.LabMessage.Gossip;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Peers of all dialects must agree on the origin and the number of a gossip message, so the text decides. */
+/// Peers of all dialects must agree on the origin and the number of a gossip message, so the text decides.
 class StatedOriginTest {
 
     private static final Form FORM = new Form(Dialect.HANDOUT, "");

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A tilde is a line break. {@code date -ud 2031-03-04 +%s} prints 1930348800. */
+/// A tilde is a line break. `date -ud 2031-03-04 +%s` prints 1930348800.
 class QuoteTableTest {
 
     @ParameterizedTest
@@ -146,7 +146,7 @@ class QuoteTableTest {
         assertEquals(warns, table.summary().contains("'EUR' and '" + code + "'"), table.summary());
     }
 
-    /** Each row is a time and a market, and a row's price is its position in the file. */
+    /// Each row is a time and a market, and a row's price is its position in the file.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             1930348800,EUR~1930348802,EUR~1930348800,GBP~1930348801,GBP | 1 3 4 2 | 1930348800

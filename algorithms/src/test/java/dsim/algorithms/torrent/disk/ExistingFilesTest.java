@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A download copies exactly the files that contain a user's bytes. A storage that is never used again stands for a killed process. */
+/// A download copies exactly the files that contain a user's bytes. A storage that is never used again stands for a
+/// killed process.
 class ExistingFilesTest {
 
     private static final Metainfo METAINFO = Metainfo.parse(SampleTorrent.file("http://127.0.0.1/"));
@@ -95,7 +96,7 @@ class ExistingFilesTest {
         assertTrue(SampleTorrent.isIn(target));
     }
 
-    /** Stores a number of random blocks, and returns the copies that were made. */
+    /// Stores a number of random blocks, and returns the copies that were made.
     private List<KeptCopy> download(Random random, int count) throws IOException {
         PieceFiles files = PieceFiles.writing(METAINFO, target);
         files.handle(new Open());

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** However a user stops a download, edits or restores files, and resumes, each of the user's files survives in place or as a copy. */
+/// However a user stops a download, edits or restores files, and resumes, each of the user's files survives in place or
+/// as a copy.
 class NoFileIsLostTest {
 
     private static final Metainfo METAINFO = Metainfo.parse(SampleTorrent.file("http://127.0.0.1/"));
@@ -91,7 +92,7 @@ class NoFileIsLostTest {
         assertTrue(SampleTorrent.isIn(target));
     }
 
-    /** Release 0.11.0 also noted a user's blocks, although it may have discarded their copy. */
+    /// Release 0.11.0 also noted a user's blocks, although it may have discarded their copy.
     @Test
     void evenIfAnEarlierReleaseBeganTheDownload() throws IOException {
         String mine = "x".repeat(Torrent.BLOCK_LENGTH);
@@ -114,7 +115,7 @@ class NoFileIsLostTest {
         return Hashing.crc32().hashBytes(Files.readAllBytes(file));
     }
 
-    /** Stores the first blocks, and then discards needless copies, as the command does. */
+    /// Stores the first blocks, and then discards needless copies, as the command does.
     private void download(int count) throws IOException {
         PieceFiles files = PieceFiles.writing(METAINFO, target);
         files.handle(new Open());

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The path rules of other systems, as Jimfs has them. */
+/// The path rules of other systems, as Jimfs has them.
 class TargetFolderTest {
     private static FileEntry entry(String... path) {
         return new FileEntry(ImmutableList.copyOf(path), 1, false);

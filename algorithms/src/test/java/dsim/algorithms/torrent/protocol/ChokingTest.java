@@ -30,7 +30,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A peer with four regular slots and one optimistic slot chooses among eight interested neighbours, every 10 s as in BEP 3. */
+/// A peer with four regular slots and one optimistic slot chooses among eight interested neighbours, every 10 s as in
+/// BEP 3.
 class ChokingTest {
 
     private static final ByteString HASH = ByteString.of(new byte[20]);
@@ -53,7 +54,7 @@ class ChokingTest {
         }
     }
 
-    /** The neighbours that may download, according to the messages that they have received. */
+    /// The neighbours that may download, according to the messages that they have received.
     private ImmutableSet<Address> unchoked() {
         for (Sent sent : context.take(Sent.class)) {
             if (sent.message() instanceof Unchoke) {

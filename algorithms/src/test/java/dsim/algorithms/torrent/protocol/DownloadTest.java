@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The choice of pieces in a file whose 130 pieces fill more than two words of a set. Each piece is one block. */
+/// The choice of pieces in a file whose 130 pieces fill more than two words of a set. Each piece is one block.
 class DownloadTest {
 
     private static final int PIECES = 130;
@@ -57,7 +57,7 @@ class DownloadTest {
         download.finish(request.piece(), isValid);
     }
 
-    /** Fetches all that a peer offers, and returns the pieces in their order. */
+    /// Fetches all that a peer offers, and returns the pieces in their order.
     private static List<Integer> fetchAll(Download download, PeerConnection peer) {
         List<Integer> order = new ArrayList<>();
         for (Optional<Request> next = download.next(peer); next.isPresent(); next = download.next(peer)) {
@@ -88,7 +88,8 @@ class DownloadTest {
                 order.stream().sorted().toList());
     }
 
-    /** Piece 64 is the rarest. Two neighbours of a random order rise half of the time, with a standard deviation of 3.3. */
+    /// Piece 64 is the rarest. Two neighbours of a random order rise half of the time, with a standard deviation of
+    /// 3.3.
     @ParameterizedTest
     @CsvSource({"IN_ORDER, 128, 0", "RANDOM, 64, 13"})
     void ignoresRarityUnlessItTakesTheRarest(Selection selection, int rises, int tolerance) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A download whose tracker, like a public one, answers only twice an hour. The peer opens at most 25 connections. */
+/// A download whose tracker, like a public one, answers only twice an hour. The peer opens at most 25 connections.
 class StalledDownloadTest {
 
     private static final ByteString HASH = ByteString.of(new byte[20]);

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The order of BEP 12. */
+/// The order of BEP 12.
 class TieredAnnouncerTest {
     private static final ByteString ID = ByteString.of(new byte[20]);
     private static final Announce ANNOUNCE = new Announce(ID, ID, 1, 0, 0, 9, Event.NONE, 50);

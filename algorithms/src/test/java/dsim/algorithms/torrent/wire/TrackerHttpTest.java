@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Answers that libtorrent accepts, and requests of first clients and browsers. */
+/// Answers that libtorrent accepts, and requests of first clients and browsers.
 class TrackerHttpTest {
     private static final Address PEER = Address.of("127.0.0.1", 257);
     private static final String PEERS = "5:peers6:\177\0\0\1\1\1";
     private static final String BODY = "d" + PEERS + "e";
 
-    /** The message of a text that arrives byte by byte; it must need all of them. */
+    /// The message of a text that arrives byte by byte; it must need all of them.
     private static TorrentMessage decoded(String text) throws MalformedMessageException {
         Codec<TorrentMessage> codec = new TorrentTransport().codec(PEER);
         ByteBuffer in = StandardCharsets.ISO_8859_1.encode(text);

@@ -13,10 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The verdict and the main numbers of a changed run, beside the verdict and the numbers of the unchanged run over the
- * same time.
- */
+/// The verdict and the main numbers of a changed run, beside the verdict and the numbers of the unchanged run over the
+/// same time.
 final class Comparison {
 
     private static final int OWN_METRICS_MAX = 5;
@@ -25,10 +23,8 @@ final class Comparison {
 
     private Comparison() {}
 
-    /**
-     * The main numbers are the metrics that the scenario measures, the first metrics of its algorithms, and the number
-     * of messages.
-     */
+    /// The main numbers are the metrics that the scenario measures, the first metrics of its algorithms, and the number
+    /// of messages.
     static Table of(Scenario original, RunResult changed, TraceSink progress) {
         RunResult unchanged = Span.runBeside(changed, original, progress);
         Table.Columns<Row> table = Table.of(

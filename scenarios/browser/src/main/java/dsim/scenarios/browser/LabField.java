@@ -14,10 +14,10 @@ import dsim.scenarios.workspace.Workspace;
 import dsim.scenarios.yaml.FlowText;
 import java.util.List;
 
-/** The field of a page for an input of a lab. */
+/// The field of a page for an input of a lab.
 record LabField(Input input) {
 
-    /** The fields of a lab or of one of its further exercises, as {@code dsim run NAME --help} lists them. */
+    /// The fields of a lab or of one of its further exercises, as `dsim run NAME --help` lists them.
     static List<LabField> of(String scenario, ScenarioOptions options) {
         return Labs.withScenario(scenario).or(() -> Labs.withExercise(scenario)).stream()
                 .flatMap(lab -> lab.inputs().stream())
@@ -40,9 +40,7 @@ record LabField(Input input) {
                 || input.places() instanceof Places.Processes;
     }
 
-    /**
-     * The uses of the option that a text in this field stands for. Semicolons separate them, if there may be several.
-     */
+    /// The uses of the option that a text in this field stands for. Semicolons separate them, if there may be several.
     List<Edit.Given> uses(String text, Workspace workspace) {
         if (input.places() instanceof Places.Table table) {
             return List.of(new Edit.Given(input.option(), inline(table, text, workspace)));
@@ -54,7 +52,7 @@ record LabField(Input input) {
                 .toList();
     }
 
-    /** A pasted table is read as a file is. Its rows then take the place of the file's name. */
+    /// A pasted table is read as a file is. Its rows then take the place of the file's name.
     private String inline(Places.Table places, String text, Workspace workspace) {
         try {
             CleanTable table = places.reader().apply(text.replace('\r', '\n'));
@@ -67,7 +65,7 @@ record LabField(Input input) {
         }
     }
 
-    /** The field for the script {@code fields.js}. */
+    /// The field for the script `fields.js`.
     ImmutableMap<String, Object> json() {
         return ImmutableMap.of(
                 "option", input.option(),

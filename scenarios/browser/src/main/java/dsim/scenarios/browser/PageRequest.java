@@ -28,20 +28,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The run that the reader of a page asks for. The fields of the page are options, and go through the code of the
- * command line. The changed faults come last, because the reader has changed them in the resulting run.
- */
+/// The run that the reader of a page asks for. The fields of the page are options, and go through the code of the
+/// command line. The changed faults come last, because the reader has changed them in the resulting run.
 final class PageRequest {
 
     private static final String COUNT = "nodes\\.(.*)\\.count";
 
     private final Workspace workspace;
 
-    /** The scenario with the reader's seed. */
+    /// The scenario with the reader's seed.
     private final Request base;
 
-    /** Whether the text exists only in the page. The saved file will contain all changes. */
+    /// Whether the text exists only in the page. The saved file will contain all changes.
     private final boolean mustBeSaved;
 
     private final List<LabField> fields;
@@ -49,16 +47,14 @@ final class PageRequest {
     private final List<Given> inputs = new ArrayList<>();
     private final List<Edit> faultEdits = new ArrayList<>();
 
-    /** The options, the seed and the changed faults, in the order in which the reader has given them. */
+    /// The options, the seed and the changed faults, in the order in which the reader has given them.
     private final List<Given> typed = new ArrayList<>();
 
     private final Request request;
 
-    /**
-     * Applies the reader's changes. {@link PageSimulator#run} describes the parameters.
-     *
-     * @throws UsageException if a change is invalid
-     */
+    /// Applies the reader's changes. [PageSimulator#run] describes the parameters.
+    ///
+    /// @throws UsageException if a change is invalid
     PageRequest(
             Workspace workspace,
             ScenarioReader compiler,
@@ -83,7 +79,7 @@ final class PageRequest {
         inputs.forEach(use -> known.noteOnValue(use).ifPresent(workspace::report));
     }
 
-    /** The text in a page has no name, but a lab is recognized by its name. */
+    /// The text in a page has no name, but a lab is recognized by its name.
     private static RunSource source(String name, String yaml, String argument) {
         String file = name + ".yaml";
         if (argument.equals(name)) {
@@ -96,7 +92,7 @@ final class PageRequest {
         return ResourceLoader.only(file, yaml.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Notes one setting, and returns the options that a user would type for it. */
+    /// Notes one setting, and returns the options that a user would type for it.
     private List<Given> read(String key, String value, boolean hasInputs) {
         List<Given> uses = new ArrayList<>();
         if (key.equals("seed")) {
@@ -141,7 +137,7 @@ final class PageRequest {
         return fields;
     }
 
-    /** Compiles the scenario, and reports its warnings. Throws a {@code UsageException} if it is invalid. */
+    /// Compiles the scenario, and reports its warnings. Throws a `UsageException` if it is invalid.
     ParseResult valid() {
         if (faultEdits.isEmpty()) {
             return request.valid();
@@ -151,9 +147,7 @@ final class PageRequest {
         return reading;
     }
 
-    /**
-     * The scenario to compare the run with: the reader's exercise, or the original. Empty if there is no difference.
-     */
+    /// The scenario to compare the run with: the reader's exercise, or the original. Empty if there is no difference.
     Optional<Scenario> unchanged() {
         List<Given> ofExercise = new ArrayList<>(inputs.isEmpty() ? List.of() : options);
         ofExercise.removeIf(given -> given.option().equals(ShortOption.LOSS.flag()));
@@ -162,7 +156,7 @@ final class PageRequest {
                 : with(base.silent(), ofExercise).read().scenario();
     }
 
-    /** The command that repeats the run, with the options as a user would type them. */
+    /// The command that repeats the run, with the options as a user would type them.
     Command command(RunResult result) {
         if (mustBeSaved) {
             return workspace.call().with("run", base.name());
@@ -181,17 +175,15 @@ final class PageRequest {
         return workspace.call().with(words(given));
     }
 
-    /** The command for the report, which is the same as in the report of {@code dsim run}. */
+    /// The command for the report, which is the same as in the report of `dsim run`.
     Command reproduction(RunResult result) {
         return mustBeSaved || !faultEdits.isEmpty()
                 ? command(result)
                 : workspace.call().with(request.command(new Consent(false)));
     }
 
-    /**
-     * Whether the typed options give the same run. A command line applies {@code --set} before the inputs, and fits a
-     * lab's own crash and starter to a {@code --crash}.
-     */
+    /// Whether the typed options give the same run. A command line applies `--set` before the inputs, and fits a lab's
+    /// own crash and starter to a `--crash`.
     private boolean meansTheSameAsTyped() {
         List<Edit> sets =
                 faultEdits.stream().filter(edit -> edit.fault().isEmpty()).toList();

@@ -10,11 +10,9 @@ import dsim.scenarios.yaml.DiagnosticFormatter;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The workspace of one run in a page, which has no files.
- *
- * @param reports collects what a command would print to standard error
- */
+/// The workspace of one run in a page, which has no files.
+///
+/// @param reports collects what a command would print to standard error
 record PageWorkspace(AlgorithmRegistry algorithms, Inputs inputs, StringBuilder reports) implements Workspace {
 
     PageWorkspace(AlgorithmRegistry algorithms) {

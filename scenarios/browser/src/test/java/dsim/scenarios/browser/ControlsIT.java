@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clicks the controls of the player, while it plays and while it pauses. */
+/// Clicks the controls of the player, while it plays and while it pauses.
 class ControlsIT extends WithVisitor {
 
     private static final String NOW = "drawn().nanos";
     private static final String NEXT_CHAPTER = "[aria-label='Next chapter']";
 
-    /** At the lowest speed, the film does not reach a chapter by itself while the test looks. */
+    /// At the lowest speed, the film does not reach a chapter by itself while the test looks.
     private void open(String lab) throws Exception {
         visitor.open("run " + lab);
         visitor.find("option[value='0.05']").click();

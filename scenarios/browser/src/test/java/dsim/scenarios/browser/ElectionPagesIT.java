@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** A visitor presses Play, and learns why a node gives way and why the winner wins. */
+/// A visitor presses Play, and learns why a node gives way and why the winner wins.
 class ElectionPagesIT extends WithVisitor {
 
     private static final String ROWS = "drawn().sketch.table.rows";
@@ -17,7 +17,7 @@ class ElectionPagesIT extends WithVisitor {
         visitor.press("++++");
     }
 
-    /** Plays until a sketch has a caption with the given words, and pauses there. */
+    /// Plays until a sketch has a caption with the given words, and pauses there.
     private void playUntil(String words, String photo) throws IOException {
         String isReached = "Boolean(drawn().sketch) && drawn().caption.includes('" + words + "')";
         visitor.read("diagrams[0].player.ondraw = () => drawn().isPlaying && " + isReached

@@ -20,18 +20,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
-/** Types exercises into the playground, and compares the page with the command line. */
+/// Types exercises into the playground, and compares the page with the command line.
 class ExercisesIT extends WithVisitor {
 
     private static final String ANSWER =
             "[...document.querySelectorAll('.answer')].map(each => each.textContent).join()";
 
-    /** The last command under "Reproduce". */
+    /// The last command under "Reproduce".
     private static final String COMMAND = """
         [...document.querySelectorAll('h2')].find(each => each.textContent === 'Reproduce')
             .nextElementSibling.textContent.split('\\n').at(-1).replace(/^(\\S*dsim|'[^']*dsim') /, 'dsim ')""";
 
-    /** The title, the answer, and the working with the digest. */
+    /// The title, the answer, and the working with the digest.
     private static final String REPORT = """
         [...document.querySelectorAll('h1, h2, .verdict, .answer, dl, table')]
             .filter(each => !each.closest('.spacetime, .live')).map(each => each.textContent).join('\\n')""";
@@ -59,7 +59,7 @@ class ExercisesIT extends WithVisitor {
         visitor.changes("text('.exercise .command')", () -> visitor.click("Apply"));
     }
 
-    /** Pastes a command into a shell, and checks that it gives the run on the screen. */
+    /// Pastes a command into a shell, and checks that it gives the run on the screen.
     private void assertRepeatsTheRun(String command) throws IOException {
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", command + " --json").redirectErrorStream(true);
         shell.environment().merge("PATH", Path.of("target").toAbsolutePath().toString(), (old, own) -> own + ":" + old);
@@ -204,7 +204,7 @@ class ExercisesIT extends WithVisitor {
         visitor.sees("text('.says').includes('Undo')");
     }
 
-    /** After {@code --crash} of the starter, another process would start. */
+    /// After `--crash` of the starter, another process would start.
     @Test
     void theCommandRepeatsACrashOfTheTextbooksStarter() throws IOException, InterruptedException {
         openLab("bully-coordinator-collapses");

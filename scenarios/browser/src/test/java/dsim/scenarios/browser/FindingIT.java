@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** A reader finds steps, events and nodes on a page, and tells saved pictures apart. */
+/// A reader finds steps, events and nodes on a page, and tells saved pictures apart.
 class FindingIT extends WithVisitor {
 
     private static final String RUN = "run bully-leader-crash";
@@ -53,7 +53,7 @@ class FindingIT extends WithVisitor {
         assertEquals("nothing found", visitor.read("text('output')"));
     }
 
-    /** A lost probe makes p3 suspect p6, which gives up its role for the new election. */
+    /// A lost probe makes p3 suspect p6, which gives up its role for the new election.
     @Test
     void nextStopsAtAFalseAlarmAndAtTheLostRole() throws IOException, InterruptedException {
         visitor.open(RUN);
@@ -98,7 +98,7 @@ class FindingIT extends WithVisitor {
                         "[...document.querySelectorAll('text')].flatMap(each => /^repl.*….*west(\\d+)$/.exec(each.textContent)?.[1] ?? [])"));
     }
 
-    /** The label begins with a quotation mark, so a cut after an even number of chars would split an emoji. */
+    /// The label begins with a quotation mark, so a cut after an even number of chars would split an emoji.
     @Test
     void aPictureWithACutEmojiIsSaved() throws IOException, InterruptedException {
         Files.writeString(directory.resolve("smile.py"), "print('😀' * 300)\n");

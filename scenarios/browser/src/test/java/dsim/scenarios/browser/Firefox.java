@@ -24,12 +24,13 @@ import org.openqa.selenium.Keys;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Uses pages in Firefox with real keys and a real pointer. It speaks WebDriver BiDi, for which Firefox needs no driver. */
+/// Uses pages in Firefox with real keys and a real pointer. It speaks WebDriver BiDi, for which Firefox needs no
+/// driver.
 final class Firefox implements AutoCloseable {
 
     static final String NAMES = "firefox firefox-esr";
 
-    /** Without names and proxies, Firefox finds none of the services that it calls by itself. */
+    /// Without names and proxies, Firefox finds none of the services that it calls by itself.
     private static final String PREFERENCES = """
         user_pref("network.dns.disabled", true);
         user_pref("network.trr.mode", 5);
@@ -52,7 +53,7 @@ final class Firefox implements AutoCloseable {
     private final String tab;
     private volatile CompletableFuture<String> answer = new CompletableFuture<>();
 
-    /** Starts the browser with a window of 1280 by 800 pixels, or skips the test if Firefox is not installed. */
+    /// Starts the browser with a window of 1280 by 800 pixels, or skips the test if Firefox is not installed.
     Firefox(Path profile) throws IOException {
         Optional<Path> program = Visitor.program(NAMES);
         assumeTrue(program.isPresent(), "no Firefox");
@@ -80,7 +81,7 @@ final class Firefox implements AutoCloseable {
         }
     }
 
-    /** Prepares a headless Firefox that contacts no other machine. It would rather abort than do so. */
+    /// Prepares a headless Firefox that contacts no other machine. It would rather abort than do so.
     static ProcessBuilder launcher(Path program, Path profile) throws IOException {
         Files.writeString(profile.resolve("user.js"), PREFERENCES);
         ProcessBuilder launcher =
@@ -133,7 +134,7 @@ final class Firefox implements AutoCloseable {
         sees(Visitor.IS_LOADED);
     }
 
-    /** The value of an expression, as in {@link Visitor#read}. */
+    /// The value of an expression, as in [Visitor#read].
     String read(String expression) {
         String script = "{" + Visitor.FUNCTIONS + "String(" + expression + ")}";
         JsonNode result = send(
@@ -147,7 +148,7 @@ final class Firefox implements AutoCloseable {
         Visitor.await(expression, () -> read(expression).equals("true"));
     }
 
-    /** Clicks the middle of an element. */
+    /// Clicks the middle of an element.
     void click(String selector) {
         read("$('" + selector + "').scrollIntoView({block: 'nearest'})");
         String box = "$('" + selector + "').getBoundingClientRect()";
@@ -161,7 +162,7 @@ final class Firefox implements AutoCloseable {
                         Map.of("type", "pointerUp", "button", 0)));
     }
 
-    /** Presses keys, wherever the focus is. The key after Control is pressed together with Control. */
+    /// Presses keys, wherever the focus is. The key after Control is pressed together with Control.
     void press(String keys) {
         List<Map<String, ?>> actions = new ArrayList<>();
         for (char key : Lists.charactersOf(keys)) {
@@ -180,7 +181,7 @@ final class Firefox implements AutoCloseable {
                 Map.of("context", tab, "actions", List.of(Map.of("type", device, "id", device, "actions", actions))));
     }
 
-    /** Saves the screen in {@code target/screenshots}, for a person to look at. */
+    /// Saves the screen in `target/screenshots`, for a person to look at.
     void photograph(String name) throws IOException {
         String png = send("browsingContext.captureScreenshot", Map.of("context", tab))
                 .get("data")

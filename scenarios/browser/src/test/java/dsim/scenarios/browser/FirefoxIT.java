@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Uses both kinds of page in Firefox. {@link BrowserIT} compares the digests of all shipped scenarios there. */
+/// Uses both kinds of page in Firefox. [BrowserIT] compares the digests of all shipped scenarios there.
 @Tag("proof")
 @Tag("packaged")
 class FirefoxIT {

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Play explains the first sockets and Berkeley's average. */
+/// Play explains the first sockets and Berkeley's average.
 class FirstLabsIT extends WithVisitor {
 
-    /** Plays a run to its end, and keeps the sketches that were on the screen in the page's variable {@code shown}. */
+    /// Plays a run to its end, and keeps the sketches that were on the screen in the page's variable `shown`.
     private void play(String command) throws IOException, InterruptedException {
         visitor.open(command);
         visitor.resize(1366, 768);
@@ -22,14 +22,14 @@ class FirstLabsIT extends WithVisitor {
         visitor.sees("!drawn().isPlaying");
     }
 
-    /** A column of a sketch that was shown, without the unit of seconds. Position -1 is the last sketch. */
+    /// A column of a sketch that was shown, without the unit of seconds. Position -1 is the last sketch.
     private String column(int sketch, int column) {
         String cells =
                 visitor.read("[...shown].at(" + sketch + ").table.rows.map(row => row[" + column + "]).join(' ')");
         return cells.replaceAll("\\hs\\b", "").strip();
     }
 
-    /** A datagram takes 10 ms. The client that asks at 0.5 s loses its text, and waits for 5 s. */
+    /// A datagram takes 10 ms. The client that asks at 0.5 s loses its text, and waits for 5 s.
     @Test
     void playShowsAnAnswerAndALostDatagram() throws IOException, InterruptedException {
         play("run uppercase-datagram-lost");
@@ -44,7 +44,7 @@ class FirstLabsIT extends WithVisitor {
         assertTrue(visitor.read("drawn().caption").startsWith("5.500"));
     }
 
-    /** The server works for 1 s, and crashes meanwhile. */
+    /// The server works for 1 s, and crashes meanwhile.
     @Test
     void theNetworkIsNotBlamedForATextThatHasArrived() throws IOException, InterruptedException {
         play("run uppercase-datagram-lost --set faults=[] --set nodes.server.params.service-time=1s --crash server@1s");
@@ -52,7 +52,7 @@ class FirstLabsIT extends WithVisitor {
         assertEquals("unlucky server unlucky", column(0, 1));
     }
 
-    /** The slaves are off by +25, −40, +60 and +5 s, and each report is 10 ms old. A crashed slave does not count. */
+    /// The slaves are off by +25, −40, +60 and +5 s, and each report is 10 ms old. A crashed slave does not count.
     @ParameterizedTest
     @CsvSource({
         "run berkeley-lab, 0 +24.990 −40.010 +59.990 +4.990 +9.992, +9.992 −14.998 +50.002 −49.998 +5.002, ';5;0;1;2;3;4'",

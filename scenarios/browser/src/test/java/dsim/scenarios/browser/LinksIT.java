@@ -12,13 +12,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
-/** The address of a page leads to the run and the moment on the screen. */
+/// The address of a page leads to the run and the moment on the screen.
 class LinksIT extends WithVisitor {
 
     private static final String LIVE = "run bully-leader-crash --live";
     private static final String MOMENT = "[" + DIGEST + ", drawn().nanos, drawn().step, drawn().isPlaying]";
 
-    /** Changes the run, goes to a step, and returns the address. */
+    /// Changes the run, goes to a step, and returns the address.
     private String linkToAChangedRun() throws IOException, InterruptedException {
         visitor.open(LIVE);
         visitor.changes(DIGEST, () -> visitor.click("Next seed"));

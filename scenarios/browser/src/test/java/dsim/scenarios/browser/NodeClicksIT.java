@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A click on a node gives one crash, or the reason why there is none. */
+/// A click on a node gives one crash, or the reason why there is none.
 class NodeClicksIT extends WithVisitor {
 
     private static final String FAULTS = "document.querySelectorAll('.live button code').length";
@@ -39,7 +39,7 @@ class NodeClicksIT extends WithVisitor {
         assertEquals(digest, visitor.read(DIGEST));
     }
 
-    /** This run has so few events that the simulator reports no progress. */
+    /// This run has so few events that the simulator reports no progress.
     @Test
     void aSlowRunShowsThatItRuns() throws IOException, InterruptedException {
         visitor.open("run bitcoin-tampered-unvalidated --live");

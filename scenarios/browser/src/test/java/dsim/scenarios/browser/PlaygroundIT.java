@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Uses every control that changes a run in the browser. */
+/// Uses every control that changes a run in the browser.
 class PlaygroundIT extends WithVisitor {
 
     private static final String FAULT = "[name=fault]";
@@ -122,7 +122,7 @@ class PlaygroundIT extends WithVisitor {
                 "25000000000,down,", visitor.read("[drawn().nanos, drawn().nodes[5].outage, drawn().nodes[6].outage]"));
     }
 
-    /** The longer run has more texts than a page keeps. A missing text must not count as a changed message. */
+    /// The longer run has more texts than a page keeps. A missing text must not count as a changed message.
     @Test
     void aLateFaultChangesNoEarlierMessageOfALargeRun() {
         visitor.find("option[value=chord-lab]").click();

@@ -10,12 +10,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
-/** The steps of a lab say why a node acts. */
+/// The steps of a lab say why a node acts.
 class ReasonsIT extends WithVisitor {
 
     private static final String ROWS = "drawn().sketch.table.rows";
 
-    /** The request takes 10 ms and the reply 90 ms, so half of the round trip is 40 ms too little. */
+    /// The request takes 10 ms and the reply 90 ms, so half of the round trip is 40 ms too little.
     @Test
     void anExchangeIsDrawnWithItsRealDelays() throws IOException, InterruptedException {
         visitor.open("run clocks-asymmetric-link");
@@ -45,7 +45,7 @@ class ReasonsIT extends WithVisitor {
                 "error = " + visitor.read("drawn().nodes.find(node => node.name === '" + client + "').look.label"));
     }
 
-    /** Before peer5 joins, peer1 has links to the three others, and peer4 has a second link. */
+    /// Before peer5 joins, peer1 has links to the three others, and peer4 has a second link.
     @ParameterizedTest
     @CsvSource({"run gossip-lab, 3221", "run gossip-lab --set nodes.peer.params.dialect=handout, ????"})
     void aNewcomerLinksToTheMarkedHalf(String command, String degrees) throws IOException, InterruptedException {
@@ -65,7 +65,7 @@ class ReasonsIT extends WithVisitor {
                         "[...new Set(drawn().links.filter(ends => ends.includes('peer5')).flat())].filter(end => end !== 'peer5').sort()"));
     }
 
-    /** With a single transaction, the merkle root is that transaction's hash. */
+    /// With a single transaction, the merkle root is that transaction's hash.
     @Test
     void aChangedOutputSpreadsToTheHashOfItsBlock() throws IOException, InterruptedException {
         String changed = "drawn().sketch?.table.rows.map(row => +(row[1] !== row[2])).join('')";
@@ -83,7 +83,8 @@ class ReasonsIT extends WithVisitor {
         reach("/rejects block " + visitor.read(ROWS + "[3][2]") + ".*target/.test(drawn().caption)", 2);
     }
 
-    /** The ring contains 33, 51 and 78, and each member knows two successors. So 33 knows the owner of 64 without asking 51. */
+    /// The ring contains 33, 51 and 78, and each member knows two successors. So 33 knows the owner of 64 without
+    /// asking 51.
     @Test
     void aLookupSaysWhyItEndsEarly() throws IOException, InterruptedException {
         visitor.open("run chord-lab");
@@ -98,7 +99,7 @@ class ReasonsIT extends WithVisitor {
         reach("/chooses 1 of 4.*full/.test(drawn().caption)", 15);
     }
 
-    /** In the paper's figure, node 8 looks up key 54: 8 + 2^5 leads to 42, and 42 + 2^3 leads to 51. */
+    /// In the paper's figure, node 8 looks up key 54: 8 + 2^5 leads to 42, and 42 + 2^3 leads to 51.
     @Test
     void aHopNamesItsFinger() throws IOException, InterruptedException {
         visitor.open("run chord-paper-ring");
@@ -183,7 +184,7 @@ class ReasonsIT extends WithVisitor {
         assertEquals(-16, visitor.number(cycle + ".labelPoint[1] - " + cycle + ".point[1]"), 8.5);
     }
 
-    /** Steps on until a condition holds, and fails if that takes too many presses. */
+    /// Steps on until a condition holds, and fails if that takes too many presses.
     private void reach(String condition, int pressesMax) {
         boolean holds = false;
         for (int press = 0; press < pressesMax && !holds; press++) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** Uses every control of the player and of the space-time diagram. */
+/// Uses every control of the player and of the space-time diagram.
 class RunPageIT extends WithVisitor {
 
     private static final String RUN = "run bully-leader-crash";
@@ -125,7 +125,7 @@ class RunPageIT extends WithVisitor {
         visitor.sees("!$('dialog').open");
     }
 
-    /** Without probes, nobody notices the crash. So the condition is false from 5 s on, and the check fails at 30 s. */
+    /// Without probes, nobody notices the crash. So the condition is false from 5 s on, and the check fails at 30 s.
     @Test
     void aFailureOpensWhereItsConditionBecameFalse() throws IOException, InterruptedException {
         Files.writeString(directory.resolve("late.yaml"), """

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 
-/** Saves the pictures of each kind of page, and opens the files alone. */
+/// Saves the pictures of each kind of page, and opens the files alone.
 class SavedPicturesIT extends WithVisitor {
 
     private static final String HAS_WHOLE_TEXTS = """

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
-/** Steps through the labs as a lecturer would. */
+/// Steps through the labs as a lecturer would.
 class StepsIT extends WithVisitor {
 
     private static final String RING = "run ring-process-five-starts";
@@ -58,7 +58,7 @@ class StepsIT extends WithVisitor {
         visitor.sees("!document.fullscreenElement");
     }
 
-    /** The first round reaches USD from GBP with −ln(1.25), and then EUR from USD with ln(1.1) more. */
+    /// The first round reaches USD from GBP with −ln(1.25), and then EUR from USD with ln(1.1) more.
     @Test
     void bellmanFordShowsTheDistancesOfEachRound() throws IOException, InterruptedException {
         String distances = "drawn().marks.filter(each => each.look.isOnRing).map(each => each.look.label)";
@@ -135,7 +135,7 @@ class StepsIT extends WithVisitor {
         }
     }
 
-    /** Two devices make eight attempts of three steps each, and then explain and make their corrections in four steps. */
+    /// Two devices make eight attempts of three steps each, and then explain and make their corrections in four steps.
     @Test
     void everyStepStaysReachable() throws IOException, InterruptedException {
         visitor.open("run cristian-lab");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** A page with the simulator loses nothing that its reader has typed. */
+/// A page with the simulator loses nothing that its reader has typed.
 class TypedTextIT extends WithVisitor {
 
     private static final String TEXT = "$('textarea').value";
@@ -96,7 +96,7 @@ class TypedTextIT extends WithVisitor {
         assertEquals(MISSPELT, Files.readString(visitor.save(visitor.button("Save scenario"), "yaml")));
     }
 
-    /** The seed waits for an endless run, so that its own run surely ends while the reader types the loss. */
+    /// The seed waits for an endless run, so that its own run surely ends while the reader types the loss.
     @Test
     void aFieldWithTheFocusIsNotFilled() {
         run(ENDLESS);

@@ -29,16 +29,16 @@ import org.openqa.selenium.interactions.WheelInput;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
-/** Uses dsim's pages in Chromium with real keys and a real pointer. Scripts only read the page, and scroll it. */
+/// Uses dsim's pages in Chromium with real keys and a real pointer. Scripts only read the page, and scroll it.
 final class Visitor implements AutoCloseable {
 
     static final String IS_LOADED = "!document.querySelector('.plot canvas:not([aria-label]), .live input:disabled')";
 
-    /** The digest that the report on a page shows. */
+    /// The digest that the report on a page shows.
     static final String DIGEST =
             "[...document.querySelectorAll('dt')].find(each => each.textContent === 'digest').nextSibling.textContent";
 
-    /** Declares the functions that expressions may call. */
+    /// Declares the functions that expressions may call.
     static final String FUNCTIONS = """
         const $ = selector => document.querySelector(selector), text = selector => $(selector)?.textContent ?? '';
         const drawn = () => diagrams[0].player.drawn(), visible = () => diagrams[0].visible();
@@ -50,7 +50,7 @@ final class Visitor implements AutoCloseable {
     private final Path directory;
     private final Path downloads;
 
-    /** Starts the browser, or skips the tests if its driver is not installed. Nothing is downloaded. */
+    /// Starts the browser, or skips the tests if its driver is not installed. Nothing is downloaded.
     Visitor(Path directory) throws IOException {
         Optional<Path> driver = program("chromedriver");
         assumeTrue(driver.isPresent(), "no chromedriver");
@@ -77,7 +77,7 @@ final class Visitor implements AutoCloseable {
                 options);
     }
 
-    /** The first program on the PATH that has one of some names, which are separated by spaces. */
+    /// The first program on the PATH that has one of some names, which are separated by spaces.
     static Optional<Path> program(String names) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
                 .flatMap(folder -> Stream.of(names.split(" ")).map(name -> Path.of(folder, name)))
@@ -85,13 +85,13 @@ final class Visitor implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Opens the page that a command of dsim writes. */
+    /// Opens the page that a command of dsim writes.
     void open(String command) throws IOException, InterruptedException {
         resize(1280);
         visit(page(directory, command).toUri().toString());
     }
 
-    /** The page that a command of dsim writes. Each command runs only once in a directory. */
+    /// The page that a command of dsim writes. Each command runs only once in a directory.
     static Path page(Path directory, String command) throws IOException, InterruptedException {
         Path page = directory.resolve(command.replaceAll("\\W+", "-") + ".html");
         if (!Files.exists(page)) {
@@ -110,7 +110,7 @@ final class Visitor implements AutoCloseable {
         return page;
     }
 
-    /** What the command that has run last has printed. */
+    /// What the command that has run last has printed.
     String printed() throws IOException {
         return Files.readString(directory.resolve("output.txt"));
     }
@@ -121,7 +121,7 @@ final class Visitor implements AutoCloseable {
         sees(IS_LOADED);
     }
 
-    /** Opens an address in the present tab, as if it were pasted there. */
+    /// Opens an address in the present tab, as if it were pasted there.
     void paste(String address) {
         browser.get(address);
     }
@@ -141,12 +141,12 @@ final class Visitor implements AutoCloseable {
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
-    /** Applies the styles of a medium, such as {@code print}. */
+    /// Applies the styles of a medium, such as `print`.
     void useMedium(String medium) {
         browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", medium));
     }
 
-    /** The value of an expression as a string. It may call {@code $} and {@code text} with a selector, {@code drawn} and {@code visible}. */
+    /// The value of an expression as a string. It may call `$` and `text` with a selector, `drawn` and `visible`.
     String read(String expression) {
         return String.valueOf(browser.executeScript(FUNCTIONS + "return String(" + expression + ")"));
     }
@@ -155,12 +155,12 @@ final class Visitor implements AutoCloseable {
         return Double.parseDouble(read(expression));
     }
 
-    /** Waits until an expression is true, and fails if it stays false. */
+    /// Waits until an expression is true, and fails if it stays false.
     void sees(String expression) {
         await(expression, () -> read(expression).equals("true"));
     }
 
-    /** Does something, and waits until it has changed the value of an expression. */
+    /// Does something, and waits until it has changed the value of an expression.
     void changes(String expression, Runnable action) {
         String before = read(expression);
         action.run();
@@ -183,7 +183,7 @@ final class Visitor implements AutoCloseable {
         return browser.findElements(By.cssSelector(selector));
     }
 
-    /** The first button whose label contains some words. */
+    /// The first button whose label contains some words.
     WebElement button(String words) {
         return first(By.xpath("//button[not(@hidden or @disabled) and contains(., '" + words + "')]"));
     }
@@ -197,19 +197,19 @@ final class Visitor implements AutoCloseable {
         button(words).click();
     }
 
-    /** Presses keys, wherever the focus is. */
+    /// Presses keys, wherever the focus is.
     void press(CharSequence... keys) {
         new Actions(browser).sendKeys(keys).perform();
     }
 
-    /** Replaces the content of a field by typing. */
+    /// Replaces the content of a field by typing.
     void type(String selector, String text) {
         find(selector).click();
         find(selector).sendKeys(Keys.chord(Keys.CONTROL, "a"));
         press(text);
     }
 
-    /** Begins a gesture at a place in an element, in pixels from its top left corner. */
+    /// Begins a gesture at a place in an element, in pixels from its top left corner.
     Actions pointAt(String selector, double x, double y) {
         read("$('" + selector + "').scrollIntoView({block: 'nearest'})");
         String box = "$('" + selector + "').getBoundingClientRect()";
@@ -217,12 +217,13 @@ final class Visitor implements AutoCloseable {
                 Math.round(number(box + ".top") + y));
     }
 
-    /** Begins a gesture at a node or a message of the player, such as {@code nodes[0]}. */
+    /// Begins a gesture at a node or a message of the player, such as `nodes[0]`.
     Actions pointAt(String drawn) {
         return pointAt(".stage", number("drawn()." + drawn + ".point[0]"), number("drawn()." + drawn + ".point[1]"));
     }
 
-    /** Turns the wheel over an element until an expression changes. The diagram ignores the wheel just after the page has scrolled. */
+    /// Turns the wheel over an element until an expression changes. The diagram ignores the wheel just after the page
+    /// has scrolled.
     void turnWheel(String selector, String expression) {
         String before = read(expression);
         await("the wheel", () -> {
@@ -234,7 +235,7 @@ final class Visitor implements AutoCloseable {
         });
     }
 
-    /** Clicks a button, and returns the file that the browser saves. */
+    /// Clicks a button, and returns the file that the browser saves.
     Path save(WebElement button, String extension) throws IOException {
         button.click();
         await("a saved " + extension + " file", () -> downloaded(extension).isPresent());
@@ -249,13 +250,13 @@ final class Visitor implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Saves the screen in {@code target/screenshots}, for a person to look at. */
+    /// Saves the screen in `target/screenshots`, for a person to look at.
     void photograph(String name) throws IOException {
         Path folder = Files.createDirectories(Path.of("target/screenshots"));
         Files.write(folder.resolve(name + ".png"), browser.getScreenshotAs(OutputType.BYTES));
     }
 
-    /** The exceptions and the violations of the security policy since the last call. */
+    /// The exceptions and the violations of the security policy since the last call.
     List<String> errors() {
         return browser.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().equals(Level.SEVERE))

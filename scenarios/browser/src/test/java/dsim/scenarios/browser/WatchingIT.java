@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A visitor with a laptop only presses Play, watches, and clicks the leader. */
+/// A visitor with a laptop only presses Play, watches, and clicks the leader.
 class WatchingIT extends WithVisitor {
 
     private static final String LEADER = "nodes.find(node => node.roles.length && !node.outage)";
@@ -22,7 +22,7 @@ class WatchingIT extends WithVisitor {
         visitor.resize(1366, 768);
     }
 
-    /** Plays to the end at the highest speed, and returns the different values that an expression had in the pictures. */
+    /// Plays to the end at the highest speed, and returns the different values that an expression had in the pictures.
     private String watch(String expression) {
         visitor.read("(window.seen = new Set(), diagrams[0].player.ondraw = () => seen.add(" + expression + "))");
         visitor.press("++++");
@@ -55,7 +55,7 @@ class WatchingIT extends WithVisitor {
         assertEquals("true", visitor.read(FITS));
     }
 
-    /** The scenario plans 30 s, so both crashes come after its end. */
+    /// The scenario plans 30 s, so both crashes come after its end.
     @Test
     void aClickAtTheVeryEndLengthensTheRun() throws IOException, InterruptedException {
         open("playground");
@@ -72,7 +72,7 @@ class WatchingIT extends WithVisitor {
         assertEquals("true", visitor.read(FITS));
     }
 
-    /** This ring never probes, so nobody notices the crash. */
+    /// This ring never probes, so nobody notices the crash.
     @Test
     void thePictureAndItsButtonsStayOnTheScreenAfterAFailure() throws IOException, InterruptedException {
         open("playground");
@@ -87,7 +87,7 @@ class WatchingIT extends WithVisitor {
         assertEquals("true", visitor.read(FITS));
     }
 
-    /** A round trip gains its three spans one by one, and a changed output spreads over four rows. */
+    /// A round trip gains its three spans one by one, and a changed output spreads over four rows.
     @ParameterizedTest
     @CsvSource({"cristian-lab, spans, 1;2;3", "bitcoin-lab, table.rows, 1;2;3;4"})
     void playShowsEveryStageOfASketch(String lab, String parts, String counts)
@@ -98,7 +98,7 @@ class WatchingIT extends WithVisitor {
         assertEquals("undefined", visitor.read("drawn().sketch"));
     }
 
-    /** The fifth peer knows four others, its message reaches all ten peers, and the crashed peer misses three replies. */
+    /// The fifth peer knows four others, its message reaches all ten peers, and the crashed peer misses three replies.
     @Test
     void gossipShowsAJoinAMessageAndAReportWithinAMinute() throws IOException, InterruptedException {
         open("run gossip-lab");
@@ -116,7 +116,8 @@ class WatchingIT extends WithVisitor {
         assertTrue(millis < 60_000, millis + " ms");
     }
 
-    /** However busy the machine is, a frame counts as at most 100 ms, which is 1.6 s at this speed. Reading this step takes longer. */
+    /// However busy the machine is, a frame counts as at most 100 ms, which is 1.6 s at this speed. Reading this step
+    /// takes longer.
     @Test
     void playDwellsOnASketch() throws IOException, InterruptedException {
         open("run cristian-lab");
@@ -129,10 +130,8 @@ class WatchingIT extends WithVisitor {
         assertEquals(visitor.read("shown[0]"), visitor.read("shown[1]"));
     }
 
-    /**
-     * The script's four cycles last 1 s, 80 ms, 500 ms and 400 ms, and the line takes 150 ms. The detector is down during the third cycle,
-     * which ends at 7 s.
-     */
+    /// The script's four cycles last 1 s, 80 ms, 500 ms and 400 ms, and the line takes 150 ms. The detector is down
+    /// during the third cycle, which ends at 7 s.
     @Test
     void aCycleIsProfitableOnlyWhileItPaysOnTheExchange() throws IOException, InterruptedException {
         String outcome = "drawn().caption.match(/in time|too late|missed/)?.[0]";

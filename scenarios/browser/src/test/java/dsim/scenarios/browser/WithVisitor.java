@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gives the tests of a class one browser, and fails a test whose page has reported an error. */
+/// Gives the tests of a class one browser, and fails a test whose page has reported an error.
 @Tag("proof")
 @Tag("packaged")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -29,7 +29,7 @@ abstract class WithVisitor {
         visitor = new Visitor(temporary);
     }
 
-    /** The tests share a tab, in which a draft would stay. */
+    /// The tests share a tab, in which a draft would stay.
     @AfterEach
     void forgetDrafts() {
         visitor.read("location.protocol === 'file:' && sessionStorage.clear()");

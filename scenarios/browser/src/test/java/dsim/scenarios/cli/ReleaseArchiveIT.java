@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The archive of a release, unpacked in a folder with a blank in its name. Runs after {@code package}. */
+/// The archive of a release, unpacked in a folder with a blank in its name. Runs after `package`.
 @DisabledOnOs(OS.WINDOWS)
 class ReleaseArchiveIT {
 
@@ -44,7 +44,7 @@ class ReleaseArchiveIT {
         assertEquals(0, tar.waitFor());
     }
 
-    /** Runs a script that has to succeed, with dsim on the PATH. */
+    /// Runs a script that has to succeed, with dsim on the PATH.
     private String sh(String script) throws IOException, InterruptedException {
         ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script);
         shell.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
@@ -146,7 +146,7 @@ class ReleaseArchiveIT {
         assertTrue(Files.isRegularFile(home.resolve("javadoc/dsim/actor/Context.html")));
     }
 
-    /** Both jars leave out the classes of libraries that seem unused. */
+    /// Both jars leave out the classes of libraries that seem unused.
     @Test
     @Tag("proof")
     void hasTheLibrariesForSignaturesSocketsAndFiles() throws IOException, InterruptedException {
@@ -221,7 +221,7 @@ class ReleaseArchiveIT {
         return page.replaceFirst("(?s).*?```" + language + "\n(.*?)```.*", "$1");
     }
 
-    /** The first group of each entry of a jar that matches a pattern. */
+    /// The first group of each entry of a jar that matches a pattern.
     private static List<String> entries(String jar, String pattern) throws IOException {
         Pattern wanted = Pattern.compile(pattern);
         try (ZipFile zip = new ZipFile(home.resolve("lib").resolve(jar).toFile())) {

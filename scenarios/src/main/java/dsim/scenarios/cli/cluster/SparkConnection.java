@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Connects to an Apache Spark cluster. Spark is not part of the program: its jars are loaded from a directory. */
+/// Connects to an Apache Spark cluster. Spark is not part of the program: its jars are loaded from a directory.
 public final class SparkConnection {
 
     private static final String SCHEME = "spark://";
@@ -44,14 +44,12 @@ public final class SparkConnection {
     private final Console console;
     private final String url;
 
-    /** The masters of a standalone cluster; none for other kinds of URL, which only Spark understands. */
+    /// The masters of a standalone cluster; none for other kinds of URL, which only Spark understands.
     private final ImmutableList<Address> masters;
 
-    /**
-     * Checks the URL of a master.
-     *
-     * @throws UsageException if it is invalid
-     */
+    /// Checks the URL of a master.
+    ///
+    /// @throws UsageException if it is invalid
     public SparkConnection(Console console, String url) {
         this.console = console;
         this.url = url;
@@ -70,12 +68,10 @@ public final class SparkConnection {
         }
     }
 
-    /**
-     * Connects to the master.
-     *
-     * @throws UsageException if there is no Spark on this machine
-     * @throws ClusterException if the master does not answer
-     */
+    /// Connects to the master.
+    ///
+    /// @throws UsageException if there is no Spark on this machine
+    /// @throws ClusterException if the master does not answer
     public Cluster open() {
         ImmutableList<Path> own = jars();
         ImmutableList<Path> spark = spark(own.getFirst().resolveSibling("spark/jars"));
@@ -102,7 +98,7 @@ public final class SparkConnection {
                 + " selects another Spark than that in " + spark.getFirst().getParent());
     }
 
-    /** The jars that the executors need: first dsim's jar, then the jars of {@code --algorithms}. */
+    /// The jars that the executors need: first dsim's jar, then the jars of `--algorithms`.
     private ImmutableList<Path> jars() {
         ImmutableList<Path> jars = Stream.concat(
                         CodeFingerprint.homes(console.algorithms()).stream(),
@@ -138,7 +134,7 @@ public final class SparkConnection {
                                 + " to the directory whose folder 'jars' has spark-core");
     }
 
-    /** The user's {@code spark-defaults.conf}, found as {@code spark-submit} finds it. */
+    /// The user's `spark-defaults.conf`, found as `spark-submit` finds it.
     private Map<String, String> settings() {
         Optional<Path> file = directory("SPARK_CONF_DIR")
                 .or(() -> directory(HOME).map(home -> home.resolve("conf")))
@@ -155,7 +151,7 @@ public final class SparkConnection {
         return new TreeMap<>(Maps.transformValues(Maps.fromProperties(settings), String::strip));
     }
 
-    /** YARN reads its addresses from the class path. */
+    /// YARN reads its addresses from the class path.
     private List<Path> hadoopConfiguration() {
         return Stream.of("HADOOP_CONF_DIR", "YARN_CONF_DIR")
                 .flatMap(variable -> directory(variable).stream())
@@ -167,7 +163,7 @@ public final class SparkConnection {
                 .map(console.directory()::resolve);
     }
 
-    /** The first master that accepts a connection. Spark itself would try for a minute. */
+    /// The first master that accepts a connection. Spark itself would try for a minute.
     private Address reach() {
         for (int i = 0; ; i++) {
             Address master = masters.get(i);
@@ -182,7 +178,7 @@ public final class SparkConnection {
         }
     }
 
-    /** Loads Spark with its own versions of the libraries that dsim uses, too. */
+    /// Loads Spark with its own versions of the libraries that dsim uses, too.
     private static ClassLoader loader(ImmutableList<Path> jars) {
         ClassLoader program = SparkConnection.class.getClassLoader();
         return new URLClassLoader(

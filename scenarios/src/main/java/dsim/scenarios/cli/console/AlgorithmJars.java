@@ -15,19 +15,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.JarFile;
 
-/**
- * The option {@code --algorithms}, which any command accepts: jars and class folders with further algorithms.
- *
- * @param paths the paths as given
- * @param arguments the command line without the option
- */
+/// The option `--algorithms`, which any command accepts: jars and class folders with further algorithms.
+///
+/// @param paths the paths as given
+/// @param arguments the command line without the option
 public record AlgorithmJars(ImmutableList<String> paths, ImmutableList<String> arguments) {
 
     public static final String OPTION = "--algorithms";
 
     private static final String SERVICE = "META-INF/services/" + AlgorithmProvider.class.getName();
 
-    /** Finds the option in a command line. */
+    /// Finds the option in a command line.
     public static AlgorithmJars in(String... arguments) {
         ImmutableList.Builder<String> paths = ImmutableList.builder();
         ImmutableList.Builder<String> others = ImmutableList.builder();
@@ -52,11 +50,9 @@ public record AlgorithmJars(ImmutableList<String> paths, ImmutableList<String> a
         return Splitter.on(File.pathSeparatorChar).omitEmptyStrings().split(paths);
     }
 
-    /**
-     * The algorithms of the jars, and those on the class path.
-     *
-     * @param directory that the paths are relative to
-     */
+    /// The algorithms of the jars, and those on the class path.
+    ///
+    /// @param directory that the paths are relative to
     AlgorithmRegistry load(Path directory) {
         URL[] urls = paths.stream().map(path -> url(path, directory)).toArray(URL[]::new);
         URLClassLoader loader =
@@ -91,7 +87,7 @@ public record AlgorithmJars(ImmutableList<String> paths, ImmutableList<String> a
         }
     }
 
-    /** The invocation of the program with the same option. */
+    /// The invocation of the program with the same option.
     Invocation in(Invocation call) {
         String all = String.join(File.pathSeparator, paths);
         return new Invocation(call.program(), call.isMaven(), ImmutableList.of(OPTION, all));

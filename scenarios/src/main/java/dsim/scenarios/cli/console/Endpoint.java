@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Addresses on the command line. */
+/// Addresses on the command line.
 public final class Endpoint {
 
     public static final String LOOPBACK = "127.0.0.1";
@@ -23,12 +23,10 @@ public final class Endpoint {
 
     private Endpoint() {}
 
-    /**
-     * Checks the address of a remote endpoint.
-     *
-     * @param where the option or file with the address
-     * @throws UsageException if it is not {@code HOST:PORT}
-     */
+    /// Checks the address of a remote endpoint.
+    ///
+    /// @param where the option or file with the address
+    /// @throws UsageException if it is not `HOST:PORT`
     public static void check(String where, String text) {
         try {
             if (Address.parse(text).port() == 0) {
@@ -39,16 +37,14 @@ public final class Endpoint {
         }
     }
 
-    /** Whether an address is {@code 0.0.0.0} or {@code ::}. */
+    /// Whether an address is `0.0.0.0` or `::`.
     public static boolean isEveryInterface(Address address) {
         return InetAddresses.isInetAddress(address.host())
                 && InetAddresses.forString(address.host()).isAnyLocalAddress();
     }
 
-    /**
-     * As a destination, {@code 0.0.0.0} means this machine over IPv4, and {@code ::} over IPv6. Users copy both from
-     * servers' output.
-     */
+    /// As a destination, `0.0.0.0` means this machine over IPv4, and `::` over IPv6. Users copy both from servers'
+    /// output.
     public static Address destination(Address address) {
         if (!isEveryInterface(address)) {
             return address;
@@ -56,19 +52,17 @@ public final class Endpoint {
         return Address.of(address.host().contains(":") ? "::1" : LOOPBACK, address.port());
     }
 
-    /** An address with the first IP address of its host, or as it is given if the host is unknown. */
+    /// An address with the first IP address of its host, or as it is given if the host is unknown.
     public static Address withIp(Address address) {
         return InetAddresses.isInetAddress(address.host())
                 ? address
                 : ips(address).stream().findFirst().orElse(address);
     }
 
-    /**
-     * A listen address: {@code PORT} on the loopback interface, or {@code HOST:PORT}.
-     *
-     * @param option the name of the option, for error messages
-     * @throws UsageException if it is neither
-     */
+    /// A listen address: `PORT` on the loopback interface, or `HOST:PORT`.
+    ///
+    /// @param option the name of the option, for error messages
+    /// @throws UsageException if it is neither
     public static Address toListen(String option, String text) {
         try {
             return Address.parse(PORT.matcher(text).matches() ? LOOPBACK + ":" + text : text);
@@ -78,9 +72,7 @@ public final class Endpoint {
         }
     }
 
-    /**
-     * The local address from which packets to a peer are sent, and at which it can answer; empty if there is no route.
-     */
+    /// The local address from which packets to a peer are sent, and at which it can answer; empty if there is no route.
     public static Optional<String> ownHostTowards(Address peer) {
         for (Address ip : ips(destination(peer))) {
             try (DatagramSocket socket = new DatagramSocket()) {
@@ -93,7 +85,7 @@ public final class Endpoint {
         return Optional.empty();
     }
 
-    /** Why there is no {@link #ownHostTowards} a peer, as a sentence without a full stop. */
+    /// Why there is no [#ownHostTowards] a peer, as a sentence without a full stop.
     public static String noRoute(Address peer) {
         return "no route to " + peer + (ips(peer).isEmpty() ? ": unknown host" : ": the network is unreachable");
     }

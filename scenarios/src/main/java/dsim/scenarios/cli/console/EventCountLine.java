@@ -6,10 +6,10 @@ import dsim.scenarios.run.trail.TrailRecorder;
 import dsim.trace.TraceEvent;
 import java.util.Locale;
 
-/** Shows the virtual time and the event count of a long run, if standard error is a terminal. */
+/// Shows the virtual time and the event count of a long run, if standard error is a terminal.
 public final class EventCountLine implements TrailRecorder.Follower, AutoCloseable {
 
-    /** Number of events between two reads of the clock. */
+    /// Number of events between two reads of the clock.
     private static final long EVENTS = 1 << 14;
 
     private final Console console;
@@ -43,7 +43,7 @@ public final class EventCountLine implements TrailRecorder.Follower, AutoCloseab
         stage = "again, for the report: ";
     }
 
-    /** Clears the line. */
+    /// Clears the line.
     @Override
     public void close() {
         line.close();

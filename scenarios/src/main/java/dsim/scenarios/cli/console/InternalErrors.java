@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reports what has ended a command unexpectedly: a lack of memory, a bug in the user's algorithm, or a bug of dsim. */
+/// Reports what has ended a command unexpectedly: a lack of memory, a bug in the user's algorithm, or a bug of dsim.
 public final class InternalErrors {
 
-    /** The environment variable that enables stack traces. */
+    /// The environment variable that enables stack traces.
     static final String DEBUG = "DSIM_DEBUG";
 
     private InternalErrors() {}
 
-    /** Reports the failure, and what to do about it. Returns the exit code. */
+    /// Reports the failure, and what to do about it. Returns the exit code.
     public static int report(Console console, Throwable thrown) {
         console.out().flush();
         List<Throwable> causes = Throwables.getCausalChain(thrown).reversed();
@@ -38,7 +38,7 @@ public final class InternalErrors {
         return ExitCode.INTERNAL;
     }
 
-    /** The innermost line of the user's algorithm. A program that has only called the command is not to blame. */
+    /// The innermost line of the user's algorithm. A program that has only called the command is not to blame.
     private static Optional<StackTraceElement> usersLine(Console console, Throwable thrown) {
         return Stream.of(thrown.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().startsWith("dsim.scenarios.cli."))
@@ -47,7 +47,7 @@ public final class InternalErrors {
                 .findFirst();
     }
 
-    /** Prints the stack trace if {@value #DEBUG} is set. */
+    /// Prints the stack trace if {@value #DEBUG} is set.
     public static void trace(Console console, Throwable thrown) {
         if (console.environment().containsKey(DEBUG)) {
             thrown.printStackTrace(console.err());

@@ -12,18 +12,14 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Handles Ctrl-C gracefully: the run stops at its next event, and the process exits after the results are printed. If a
- * Java program has called the command, the caller's interrupt takes the place of Ctrl-C, and the process goes on.
- * Active until closed.
- */
+/// Handles Ctrl-C gracefully: the run stops at its next event, and the process exits after the results are printed. If
+/// a Java program has called the command, the caller's interrupt takes the place of Ctrl-C, and the process goes on.
+/// Active until closed.
 public final class Interruption implements StepListener, TrailRecorder.Follower, AutoCloseable {
 
     private static final ImmutableSet<Kind> KINDS = Sets.immutableEnumSet(Kind.START, Kind.DELIVER, Kind.TIMER);
 
-    /**
-     * The maximum time between Ctrl-C and the end of the process. A busy machine may need many seconds for the report.
-     */
+    /// The maximum time between Ctrl-C and the end of the process. A busy machine may need many seconds for the report.
     private static final long GRACE_SECONDS = 30;
 
     private final Console console;
@@ -40,7 +36,7 @@ public final class Interruption implements StepListener, TrailRecorder.Follower,
                         () -> Runtime.getRuntime().addShutdownHook(hook));
     }
 
-    /** Stops the run as Ctrl-C does. */
+    /// Stops the run as Ctrl-C does.
     public void stop() {
         isWanted = true;
         stopping.run();
@@ -57,7 +53,7 @@ public final class Interruption implements StepListener, TrailRecorder.Follower,
         }
     }
 
-    /** Sets an action that stops a run which may be waiting for events. */
+    /// Sets an action that stops a run which may be waiting for events.
     public void stops(Runnable what) {
         stopping = what;
         if (isWanted) {
@@ -65,12 +61,12 @@ public final class Interruption implements StepListener, TrailRecorder.Follower,
         }
     }
 
-    /** Whether Ctrl-C was pressed. */
+    /// Whether Ctrl-C was pressed.
     public boolean isWanted() {
         return isWanted;
     }
 
-    /** Throws a {@link CancellationException} if the user has interrupted the command. */
+    /// Throws a [CancellationException] if the user has interrupted the command.
     public void cancelIfWanted() {
         if (isWanted) {
             throw new CancellationException("interrupted");
@@ -96,7 +92,7 @@ public final class Interruption implements StepListener, TrailRecorder.Follower,
         return KINDS;
     }
 
-    /** Flushes the output and lets the process exit. */
+    /// Flushes the output and lets the process exit.
     @Override
     public void close() {
         stopping = () -> {};

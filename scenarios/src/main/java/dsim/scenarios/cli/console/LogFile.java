@@ -15,18 +15,16 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** A log file of a live run, with local timestamps. New lines are appended to an existing file. */
+/// A log file of a live run, with local timestamps. New lines are appended to an existing file.
 public final class LogFile implements Narration.Output, AutoCloseable {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 
     private final BufferedWriter file;
 
-    /**
-     * Opens or creates a file.
-     *
-     * @throws UsageException if it cannot be written
-     */
+    /// Opens or creates a file.
+    ///
+    /// @throws UsageException if it cannot be written
     public LogFile(Console console, Path name) {
         try {
             this.file = Files.newBufferedWriter(

@@ -4,23 +4,23 @@ import java.util.Arrays;
 import java.util.Locale;
 import picocli.CommandLine.TypeConversionException;
 
-/** The format in which the events of a run are printed. */
+/// The format in which the events of a run are printed.
 public enum LogFormat {
 
-    /** Readable columns. */
+    /// Readable columns.
     COLUMNS,
-    /** One JSON object per line. */
+    /// One JSON object per line.
     JSON,
-    /** No event log. */
+    /// No event log.
     OFF;
 
-    /** The word on the command line, which completion offers. */
+    /// The word on the command line, which completion offers.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Parses the argument of {@code --log}. */
+    /// Parses the argument of `--log`.
     public static LogFormat parse(String text) {
         return Arrays.stream(values())
                 .filter(format -> format.toString().equals(text))

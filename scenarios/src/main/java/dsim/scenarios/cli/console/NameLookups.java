@@ -15,20 +15,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Looks up host names side by side, so that a silent name server does not hold up the other names. */
+/// Looks up host names side by side, so that a silent name server does not hold up the other names.
 public final class NameLookups {
 
     private static final int AT_ONCE = 8;
 
-    /** How long the other names may take once the first address is known. */
+    /// How long the other names may take once the first address is known.
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private NameLookups() {}
 
-    /**
-     * The addresses of all peers, in order and each once. A name is replaced only if it has several IP addresses. Names
-     * whose lookup is too slow come last, so that the run can still try them.
-     */
+    /// The addresses of all peers, in order and each once. A name is replaced only if it has several IP addresses.
+    /// Names whose lookup is too slow come last, so that the run can still try them.
     public static ImmutableList<Address> everyAddress(List<Address> peers) {
         return everyAddress(peers, Endpoint::ips);
     }

@@ -9,16 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/**
- * The standard output of the process. Unlike {@link System#out} it reports errors, except for a closed pipe, as in
- * {@code dsim list | head -1}.
- */
+/// The standard output of the process. Unlike [System#out] it reports errors, except for a closed pipe, as in
+/// `dsim list | head -1`.
 final class StandardOutput extends OutputStream {
 
     private final OutputStream file = new FileOutputStream(FileDescriptor.out);
     private volatile boolean isClosed;
 
-    /** A writer to the standard output of the process. */
+    /// A writer to the standard output of the process.
     static final class Writer extends PrintWriter {
 
         private final StandardOutput stream;
@@ -53,15 +51,13 @@ final class StandardOutput extends OutputStream {
         }
     }
 
-    /** Unix says "Broken pipe", Windows "The pipe is being closed" or "The pipe has been ended". */
+    /// Unix says "Broken pipe", Windows "The pipe is being closed" or "The pipe has been ended".
     static boolean namesPipe(IOException failure) {
         return String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT).contains("pipe");
     }
 
-    /**
-     * Whether standard output is a pipe, on Linux. The exception does not show it, since its message depends on the
-     * locale.
-     */
+    /// Whether standard output is a pipe, on Linux. The exception does not show it, since its message depends on the
+    /// locale.
     private static boolean isPipe() {
         try {
             return Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().matches("(pipe|socket):.*");

@@ -57,7 +57,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code grade}: hunts the folder of each student with the same seeds. */
+/// `grade`: hunts the folder of each student with the same seeds.
 @Command(
         name = "grade",
         description = {"Runs each student's programs with the same seeds.", "This runs their code with your rights."},
@@ -112,7 +112,7 @@ public final class GradeCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** A missing interpreter or JDK is not the fault of a student. */
+    /// A missing interpreter or JDK is not the fault of a student.
     private static void requireLanguages(Scenario scenario) {
         try {
             Programs.open(scenario).close();
@@ -209,10 +209,8 @@ public final class GradeCommand implements Callable<Integer> {
         }
     }
 
-    /**
-     * Adds what was not tested, and the command that repeats the runs without random faults if a student has not passed
-     * them.
-     */
+    /// Adds what was not tested, and the command that repeats the runs without random faults if a student has not
+    /// passed them.
     private Document completed(Document report, List<Mark> marks) {
         Untested untested =
                 marks.stream().map(mark -> mark.submission().untested()).reduce(Untested.NOTHING, Untested::and);
@@ -237,7 +235,7 @@ public final class GradeCommand implements Callable<Integer> {
         return console.call().with(ImmutableList.copyOf(words));
     }
 
-    /** The variations that the teacher's solution passes with. */
+    /// The variations that the teacher's solution passes with.
     private static ImmutableSet<Variation> variationsOf(Mark reference) {
         if (reference.result() != Mark.Result.PASSED) {
             throw new UsageException("no student is marked, since the reference solution '"
@@ -247,7 +245,7 @@ public final class GradeCommand implements Callable<Integer> {
         return reference.variations();
     }
 
-    /** The results in the order of the tasks. */
+    /// The results in the order of the tasks.
     private static <T, R> List<R> forEach(
             int threads,
             List<T> tasks,

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads the scenario of {@code grade} for the folder of each student. */
+/// Reads the scenario of `grade` for the folder of each student.
 final class StudentFolders {
 
     private final Console console;
@@ -84,7 +84,7 @@ final class StudentFolders {
         return names;
     }
 
-    /** A student has the name of the folder; where two have the same, all have its path. */
+    /// A student has the name of the folder; where two have the same, all have its path.
     List<Submission> students(List<Path> given) {
         List<Path> folders =
                 given.stream().map(StudentFolders::normalized).distinct().toList();
@@ -111,7 +111,7 @@ final class StudentFolders {
                 .toList();
     }
 
-    /** The parts of the scenario that a student with a folder may see. */
+    /// The parts of the scenario that a student with a folder may see.
     StudentView viewOf(Submission student) {
         return Objects.requireNonNull(views.get(student.student()));
     }
@@ -129,7 +129,7 @@ final class StudentFolders {
         return folder.normalize().toString().isEmpty() ? Path.of(".") : folder.normalize();
     }
 
-    /** A folder is the class if it lacks the programs, and a folder in it has them or is in the class list. */
+    /// A folder is the class if it lacks the programs, and a folder in it has them or is in the class list.
     private List<Path> studentsIn(Path folder) {
         Path real = console.directory().resolve(folder);
         if (!Files.isDirectory(real) || read(nameOf(folder), folder).lack().isEmpty()) {

@@ -10,24 +10,20 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/**
- * Decides which groups of a scenario take their programs from the student. A wrong guess would run a student's file in
- * place of the teacher's, so an ambiguous scenario is refused.
- *
- * @param directory the one from which paths are given
- * @param reference the folder of the teacher's solution, if it was named
- */
+/// Decides which groups of a scenario take their programs from the student. A wrong guess would run a student's file in
+/// place of the teacher's, so an ambiguous scenario is refused.
+///
+/// @param directory the one from which paths are given
+/// @param reference the folder of the teacher's solution, if it was named
 record StudentGroups(Path directory, String scenario, Optional<Path> reference) {
 
-    /** The folder in which the shipped assignments have their solution. */
+    /// The folder in which the shipped assignments have their solution.
     private static final String USUAL_REFERENCE = "reference";
 
-    /**
-     * The groups without a folder. If all have one, those in the folder of the solution.
-     *
-     * @param folders of each group that runs programs
-     * @param runsAlone whether the scenario finds all its programs without a student
-     */
+    /// The groups without a folder. If all have one, those in the folder of the solution.
+    ///
+    /// @param folders of each group that runs programs
+    /// @param runsAlone whether the scenario finds all its programs without a student
     ImmutableSet<String> among(Map<String, Optional<String>> folders, BooleanSupplier runsAlone) {
         Map<String, Path> named =
                 Maps.transformValues(Maps.filterValues(folders, Optional::isPresent), each -> real(each.orElseThrow()));

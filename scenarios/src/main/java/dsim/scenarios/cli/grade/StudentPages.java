@@ -31,28 +31,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/**
- * The page of each student, and the failing scenario that it shows, beside the page of the class:
- * {@code marks-ada.html}.
- */
+/// The page of each student, and the failing scenario that it shows, beside the page of the class: `marks-ada.html`.
 record StudentPages(Console console, Path ofClass, GradeReport report, Grading grading, Interruption interruption) {
 
-    /** How long the failure of one student is shrunk. Each smaller scenario may run into a timeout. */
+    /// How long the failure of one student is shrunk. Each smaller scenario may run into a timeout.
     private static final Duration SHRINKING_MAX = Duration.ofMinutes(1);
 
     private static final String OMISSION =
             "The teacher's private values are left out of this scenario, so its run may differ from the graded run.";
 
-    /**
-     * The files of a student.
-     *
-     * @param name the file name of the page, without its directory
-     * @param files their content, by their paths
-     * @param scenario the path of the failing scenario, which is among the files only if there is one
-     */
+    /// The files of a student.
+    ///
+    /// @param name the file name of the page, without its directory
+    /// @param files their content, by their paths
+    /// @param scenario the path of the failing scenario, which is among the files only if there is one
     record Page(String student, String name, ImmutableMap<Path, String> files, Path scenario) {}
 
-    /** Shrinks the first failure of a student. Thread safe. */
+    /// Shrinks the first failure of a student. Thread safe.
     Page of(Mark mark, StudentView view) {
         String name = String.valueOf(ofClass.getFileName()).replaceFirst("\\.[^.]*$", "") + "-"
                 + mark.submission().student().replace(File.separatorChar, '-');

@@ -9,14 +9,12 @@ import dsim.scenarios.program.Template;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The part of a graded scenario that its student may see. It has only the cells that fill a placeholder in the
- * student's own commands, and lacks the environment variables of the teacher's programs.
- *
- * @param commands the command line of each group, before any cell has filled a placeholder
- * @param ownGroups the groups that run the student's programs
- * @param cells the student's cells in the class list
- */
+/// The part of a graded scenario that its student may see. It has only the cells that fill a placeholder in the
+/// student's own commands, and lacks the environment variables of the teacher's programs.
+///
+/// @param commands the command line of each group, before any cell has filled a placeholder
+/// @param ownGroups the groups that run the student's programs
+/// @param cells the student's cells in the class list
 record StudentView(ImmutableMap<String, String> commands, Set<String> ownGroups, ImmutableMap<String, String> cells) {
 
     ScenarioDraft of(ScenarioDraft whole) {

@@ -8,10 +8,8 @@ import java.util.Objects;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 
-/**
- * The list of commands in {@code dsim --help}. It groups them by job and only names the rare ones, so that it fits on
- * one screen.
- */
+/// The list of commands in `dsim --help`. It groups them by job and only names the rare ones, so that it fits on one
+/// screen.
 public final class CommandOverview implements IHelpSectionRenderer {
 
     private static final int NAME_WIDTH = 9;

@@ -11,18 +11,16 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The words of reports with their meanings. They come from the manual's page {@code glossary.md}, which the build
- * copies here.
- */
+/// The words of reports with their meanings. They come from the manual's page `glossary.md`, which the build copies
+/// here.
 final class Glossary {
 
-    /** A paragraph such as {@code **shrink, shrinking**: To remove ...}. */
+    /// A paragraph such as `**shrink, shrinking**: To remove ...`.
     private static final Pattern ENTRY = Pattern.compile("(?m)^\\*\\*(.+?)\\*\\*: ((?:.+\\n)+)");
 
     private Glossary() {}
 
-    /** The meaning of each term. The terms are in lower case, with hyphens in the place of spaces. */
+    /// The meaning of each term. The terms are in lower case, with hyphens in the place of spaces.
     static ImmutableMap<String, String> terms() throws IOException {
         String page = Resources.toString(Resources.getResource(Glossary.class, "glossary.md"), StandardCharsets.UTF_8);
         ImmutableMap.Builder<String, String> terms = ImmutableMap.builder();
@@ -33,7 +31,7 @@ final class Glossary {
         return terms.buildOrThrow();
     }
 
-    /** The meaning of a word as a report writes it: in any letter case, and perhaps in the plural. */
+    /// The meaning of a word as a report writes it: in any letter case, and perhaps in the plural.
     static Optional<String> meaningOf(String word) throws IOException {
         ImmutableMap<String, String> terms = terms();
         String term = normalized(word);

@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The names that scenarios can use, with descriptions and examples. */
+/// The names that scenarios can use, with descriptions and examples.
 public final class HelpIndex {
 
-    /** The category of a name. */
+    /// The category of a name.
     public enum Sort {
         ALGORITHM,
         FAULT,
@@ -37,13 +37,11 @@ public final class HelpIndex {
         ACTION
     }
 
-    /**
-     * A name with its description.
-     *
-     * @param algorithms the algorithms that define the name; empty if it is available for all
-     * @param doc the description in one line
-     * @param example a line of a scenario that uses the name
-     */
+    /// A name with its description.
+    ///
+    /// @param algorithms the algorithms that define the name; empty if it is available for all
+    /// @param doc the description in one line
+    /// @param example a line of a scenario that uses the name
     public record Word(Sort sort, String name, ImmutableList<String> algorithms, String doc, String example) {}
 
     private final List<Word> words = new ArrayList<>();
@@ -62,7 +60,7 @@ public final class HelpIndex {
         }
     }
 
-    /** Adds the names of groups with {@code python:} or {@code java:}, which are no algorithms for {@code run:}. */
+    /// Adds the names of groups with `python:` or `java:`, which are no algorithms for `run:`.
     HelpIndex withPrograms() {
         AlgorithmDefinition<?, ?, ?> python = ProgramAlgorithm.ALGORITHM;
         ImmutableList<String> of = ImmutableList.of(Language.PYTHON.key(), Language.JAVA.key());
@@ -142,7 +140,7 @@ public final class HelpIndex {
                 "expect: [{at: end, metric: " + measure.name() + ", max: " + bound + "}]"));
     }
 
-    /** The names of a category. Equal definitions of several algorithms are merged. */
+    /// The names of a category. Equal definitions of several algorithms are merged.
     public ImmutableList<Word> words(Sort sort) {
         Map<Word, List<String>> merged = new LinkedHashMap<>();
         for (Word word : words) {
@@ -157,7 +155,7 @@ public final class HelpIndex {
         return all.build();
     }
 
-    /** The names of a category that an algorithm defines. */
+    /// The names of a category that an algorithm defines.
     ImmutableList<Word> words(Sort sort, String algorithm) {
         return words.stream()
                 .filter(word -> word.sort() == sort && word.algorithms().contains(algorithm))

@@ -30,7 +30,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code list}: lists scenarios, algorithms and the other names that scenarios can use. */
+/// `list`: lists scenarios, algorithms and the other names that scenarios can use.
 @Command(
         name = "list",
         description = {
@@ -42,7 +42,7 @@ public final class ListCommand implements Callable<Integer> {
 
     private static final int LINES_MAX = 22;
 
-    /** The room for the name of a scenario, and for the ragged ends of the lines beside it. */
+    /// The room for the name of a scenario, and for the ragged ends of the lines beside it.
     private static final int NAME_WIDTH = 38;
 
     private static final String SCENARIOS = "scenarios";
@@ -142,7 +142,7 @@ public final class ListCommand implements Callable<Integer> {
         return !json && console.screen().isBrief();
     }
 
-    /** The names of the scenarios by their first word, or by the two that name an algorithm such as chang-roberts. */
+    /// The names of the scenarios by their first word, or by the two that name an algorithm such as chang-roberts.
     private ImmutableListMultimap<String, String> groups() {
         return Multimaps.index(
                 console.algorithms().scenarios().names(),
@@ -152,7 +152,7 @@ public final class ListCommand implements Callable<Integer> {
                         .orElse(name.replaceFirst("-.*", "")));
     }
 
-    /** The labs and exercises that a word may mean, and the scenarios whose names begin with the word. */
+    /// The labs and exercises that a word may mean, and the scenarios whose names begin with the word.
     private List<String> about(String word) {
         List<String> names = console.algorithms().scenarios().names();
         return Stream.concat(
@@ -168,7 +168,7 @@ public final class ListCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /** All scenarios. For people, those of the labs come first. */
+    /// All scenarios. For people, those of the labs come first.
     private ImmutableSet<String> allScenarios() {
         return ImmutableSet.<String>builder()
                 .addAll(json ? List.of() : Lists.transform(labs(), Lab::scenario))
@@ -176,7 +176,7 @@ public final class ListCommand implements Callable<Integer> {
                 .build();
     }
 
-    /** The short form uses the labs' short names, which leave room for the whole questions. */
+    /// The short form uses the labs' short names, which leave room for the whole questions.
     private void printLabs() {
         if (!isBrief()) {
             printScenarios(Lists.transform(labs(), Lab::scenario));
@@ -213,7 +213,7 @@ public final class ListCommand implements Callable<Integer> {
         console.out().print(text);
     }
 
-    /** Prints only the names, where their descriptions would not fit a screen. */
+    /// Prints only the names, where their descriptions would not fit a screen.
     private void printNames(List<Word> words) {
         PlainText text = new PlainText(console.screen().width());
         String names = words.stream().map(Word::name).distinct().collect(Collectors.joining(", "));
@@ -250,7 +250,7 @@ public final class ListCommand implements Callable<Integer> {
                         .toList());
     }
 
-    /** The question of a scenario. The short form cuts it, so that all scenarios fit on one screen. */
+    /// The question of a scenario. The short form cuts it, so that all scenarios fit on one screen.
     private String question(ScenarioHeading scenario, int scenarios) {
         int room = Math.max(1, LINES_MAX / scenarios) * (console.screen().width() - NAME_WIDTH);
         String question = Labs.withScenario(scenario.name())

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The options that say what the seeds of a hunt draw. */
+/// The options that say what the seeds of a hunt draw.
 public final class SearchOptions {
 
     @Option(
@@ -33,10 +33,7 @@ public final class SearchOptions {
                     + " and does not aim faults at their messages.")
     private boolean noVariations;
 
-    /**
-     * The edits that follow the user's other edits. Single keys of {@code chaos} among the other edits refine
-     * {@code --faults}.
-     */
+    /// The edits that follow the user's other edits. Single keys of `chaos` among the other edits refine `--faults`.
     public ImmutableList<Edit> editsAfter(List<Edit> others) {
         ImmutableList.Builder<Edit> edits = ImmutableList.builder();
         faults.ifPresent(spec -> edits.add(Edit.set(chaos(spec)))
@@ -49,10 +46,7 @@ public final class SearchOptions {
         return edits.build();
     }
 
-    /**
-     * The override for an argument of {@code --faults}. A storm with other kinds keeps the nodes and times of the
-     * scenario.
-     */
+    /// The override for an argument of `--faults`. A storm with other kinds keeps the nodes and times of the scenario.
     private String chaos(String spec) {
         if (spec.contains(":")) {
             return "chaos=" + (spec.startsWith("{") ? spec : "{" + spec + "}");
@@ -61,10 +55,8 @@ public final class SearchOptions {
         return storm ? "chaos.kinds=" + kinds : "chaos={kinds: " + kinds + "}";
     }
 
-    /**
-     * Says how to get all kinds of faults into a storm. Without {@code --storm}, {@code --faults} would replace the
-     * storm of the file.
-     */
+    /// Says how to get all kinds of faults into a storm. Without `--storm`, `--faults` would replace the storm of the
+    /// file.
     public String wayToAllKinds() {
         if (faults.isPresent()) {
             return "add --set 'chaos.kinds=[]'";
@@ -72,25 +64,23 @@ public final class SearchOptions {
         return storm ? "add --faults all" : "add --storm --faults all";
     }
 
-    /** Whether programs vary, and random faults aim at their messages. */
+    /// Whether programs vary, and random faults aim at their messages.
     public boolean varies() {
         return !noVariations;
     }
 
-    /** The scenario to search. */
+    /// The scenario to search.
     ScenarioDraft draft(ParseResult reading) {
         return noVariations ? reading.draft().orElseThrow() : Variations.drawn(reading);
     }
 
-    /** The arguments of this command again, with a storm. */
+    /// The arguments of this command again, with a storm.
     static ImmutableList<String> withStorm(List<String> arguments) {
         return with(arguments, "--storm");
     }
 
-    /**
-     * The arguments of this command again, with other kinds of faults. Without a storm, {@code --faults} would drop the
-     * other keys of chaos.
-     */
+    /// The arguments of this command again, with other kinds of faults. Without a storm, `--faults` would drop the
+    /// other keys of chaos.
     ImmutableList<String> withKinds(List<String> arguments, List<FaultKind> kinds) {
         String list = Joiner.on(',').join(kinds);
         List<String> kept = without(arguments, "--set", "chaos.kinds=");
@@ -100,7 +90,7 @@ public final class SearchOptions {
                 : with(kept, "--set", "chaos.kinds=[" + list + "]");
     }
 
-    /** The arguments of this command again, with further arguments of {@code --set}. */
+    /// The arguments of this command again, with further arguments of `--set`.
     static ImmutableList<String> withSettings(List<String> arguments, List<String> settings) {
         return with(
                 arguments,
@@ -113,7 +103,7 @@ public final class SearchOptions {
         return ImmutableList.copyOf(words);
     }
 
-    /** Removes each use of an option whose value has this beginning. */
+    /// Removes each use of an option whose value has this beginning.
     private static List<String> without(List<String> arguments, String option, String beginning) {
         List<String> kept = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i++) {

@@ -17,14 +17,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * The other protocols that a live command can speak.
- *
- * @param dialects the option that selects a dialect, with its values, if the command has one
- * @param couldUseTcp whether the command uses UDP, but has the option {@code --transport tcp}
- * @param readers finds the other dialects that could read the first bytes of a caller
- * @param isAnswerFixed whether a server sends the same answer in whichever dialect it is asked
- */
+/// The other protocols that a live command can speak.
+///
+/// @param dialects the option that selects a dialect, with its values, if the command has one
+/// @param couldUseTcp whether the command uses UDP, but has the option `--transport tcp`
+/// @param readers finds the other dialects that could read the first bytes of a caller
+/// @param isAnswerFixed whether a server sends the same answer in whichever dialect it is asked
 record Alternatives(
         Optional<String> dialects,
         boolean couldUseTcp,
@@ -35,11 +33,9 @@ record Alternatives(
 
     private static final Address ANY_NODE = Address.of("127.0.0.1", 1);
 
-    /**
-     * Finds readers by trying their codecs.
-     *
-     * @param byDialect the transports of all dialects; called only when a program is not understood
-     */
+    /// Finds readers by trying their codecs.
+    ///
+    /// @param byDialect the transports of all dialects; called only when a program is not understood
     static Function<ByteString, Set<String>> readers(
             Transport<?> present, Supplier<Map<String, Transport<?>>> byDialect) {
         Supplier<Map<String, Transport<?>>> all = Suppliers.memoize(byDialect::get);
@@ -50,7 +46,7 @@ record Alternatives(
                                 .keySet());
     }
 
-    /** A caller that sends nothing fits a dialect in which the server speaks first. */
+    /// A caller that sends nothing fits a dialect in which the server speaks first.
     private static <M> boolean reads(Transport<M> transport, ByteString bytes) {
         if (bytes.size() == 0) {
             return transport.onAccept().isPresent();
@@ -66,7 +62,7 @@ record Alternatives(
         }
     }
 
-    /** The option with those dialects that could read the first bytes of a caller; empty if none could. */
+    /// The option with those dialects that could read the first bytes of a caller; empty if none could.
     Optional<String> dialectsFor(ByteString bytes) {
         Set<String> fitting = readers.apply(bytes);
         return fitting.isEmpty() ? Optional.empty() : Optional.of("--dialect " + String.join("|", fitting));

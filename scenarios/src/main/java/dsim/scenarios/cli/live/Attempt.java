@@ -7,15 +7,13 @@ import dsim.scenarios.live.plan.LivePlan;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * One attempt of a live command. It decides whether and how the command tries again after a failure.
- *
- * @param change what differs from the previous attempt; empty in the first attempt
- * @param listening the nodes' previous addresses. The nodes keep their ports, so that these are printed only once.
- */
+/// One attempt of a live command. It decides whether and how the command tries again after a failure.
+///
+/// @param change what differs from the previous attempt; empty in the first attempt
+/// @param listening the nodes' previous addresses. The nodes keep their ports, so that these are printed only once.
 record Attempt(boolean mayChangeDialect, Optional<Change> change, Map<String, Address> listening) {
 
-    /** A parameter's new value. Either the server has asked for it, or it is dsim's next guess at the dialect. */
+    /// A parameter's new value. Either the server has asked for it, or it is dsim's next guess at the dialect.
     record Change(String parameter, String value, boolean isGuess) {}
 
     static Attempt first(boolean mayChangeDialect) {
@@ -30,7 +28,7 @@ record Attempt(boolean mayChangeDialect, Optional<Change> change, Map<String, Ad
         return change.filter(Change::isGuess).map(Change::value);
     }
 
-    /** The attempt that follows if this attempt fails. The server may ask for a setting only once. */
+    /// The attempt that follows if this attempt fails. The server may ask for a setting only once.
     Optional<Attempt> next(LiveObserver observer, Map<String, Address> addresses) {
         Optional<Change> wanted = Optional.empty();
         if (isFirst() && observer.retryWith().isPresent()) {

@@ -11,13 +11,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps the text of the first {@link QuotedRequest} to each program. */
+/// Keeps the text of the first [QuotedRequest] to each program.
 final class FirstRequests implements TraceSink {
 
     private final ImmutableMap<String, Address> nodes;
     private final Map<String, String> textsByPeer = new HashMap<>();
 
-    /** Follows a run whose nodes have these names and real addresses. */
+    /// Follows a run whose nodes have these names and real addresses.
     FirstRequests(ImmutableMap<String, Address> nodes) {
         this.nodes = nodes;
     }
@@ -30,13 +30,13 @@ final class FirstRequests implements TraceSink {
         }
     }
 
-    /** In an event, a message contains the names of the run's nodes instead of their addresses. */
+    /// In an event, a message contains the names of the run's nodes instead of their addresses.
     private QuotedRequest asSent(QuotedRequest traced) {
         return (QuotedRequest)
                 Schema.of(traced.getClass()).replaceAddresses(traced, named -> nodes.getOrDefault(named.host(), named));
     }
 
-    /** The request, if the program has accepted the connection on which it was sent. */
+    /// The request, if the program has accepted the connection on which it was sent.
     Optional<String> in(Conversation conversation) {
         return conversation.stage() == Conversation.Stage.CONNECTING
                 ? Optional.empty()

@@ -8,7 +8,7 @@ import dsim.scenarios.live.judge.UnreadMessages;
 import dsim.scenarios.program.process.PickledMessage;
 import java.util.HexFormat;
 
-/** Turns what another program has sent into short, printable text. */
+/// Turns what another program has sent into short, printable text.
 final class ForeignText {
 
     private static final int QUOTED_MAX = 100;
@@ -30,7 +30,7 @@ final class ForeignText {
         return PythonText.line(Ascii.truncate(text, TEXT_MAX, "..."));
     }
 
-    /** The first bytes as a string of printable ASCII, with escapes as in Python. */
+    /// The first bytes as a string of printable ASCII, with escapes as in Python.
     private static String quoted(ByteString bytes) {
         StringBuilder text = new StringBuilder("\"");
         int shown = 0;

@@ -16,22 +16,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Decides where the nodes of a live mode listen.
- *
- * <p>Some commands have special rules:
- *
- * <ul>
- *   <li>Commands that must tell other programs their address announce the local IP address from which they reach the
- *       server, even if they listen at 0.0.0.0.
- *   <li>Nodes of Chord and Berkeley refuse to listen at 0.0.0.0, and use the first IP address of a host name.
- *   <li>The members that a Group Coordinator Daemon starts listen on 127.0.0.1, or at the daemon's IP address if it
- *       accepts any host.
- *   <li>A BitTorrent peer listens on loopback, unless the command line names a tracker or an address to listen at.
- * </ul>
- *
- * @param endpoints the remote endpoints on the command line
- */
+/// Decides where the nodes of a live mode listen.
+///
+/// Some commands have special rules:
+///
+/// - Commands that must tell other programs their address announce the local IP address from which they reach the
+///   server, even if they listen at 0.0.0.0.
+/// - Nodes of Chord and Berkeley refuse to listen at 0.0.0.0, and use the first IP address of a host name.
+/// - The members that a Group Coordinator Daemon starts listen on 127.0.0.1, or at the daemon's IP address if it
+///   accepts any host.
+/// - A BitTorrent peer listens on loopback, unless the command line names a tracker or an address to listen at.
+///
+/// @param endpoints the remote endpoints on the command line
 record ListenAddresses<C extends Record>(
         Console console,
         AlgorithmDefinition<C, ?, ?> algorithm,
@@ -39,26 +35,22 @@ record ListenAddresses<C extends Record>(
         C config,
         ImmutableList<Address> endpoints) {
 
-    /** The flag with which a server lets its other nodes share its IP address. */
+    /// The flag with which a server lets its other nodes share its IP address.
     private static final String ANY_HOST = "any-host";
 
-    /** Java opens a socket at this address for both IPv4 and IPv6, as far as the machine has them. */
+    /// Java opens a socket at this address for both IPv4 and IPv6, as far as the machine has them.
     private static final String EVERY_INTERFACE = "0.0.0.0";
 
-    /**
-     * Whether the messages of an algorithm name their sender by its IP address, with which the nodes compare others.
-     */
+    /// Whether the messages of an algorithm name their sender by its IP address, with which the nodes compare others.
     static <C extends Record> boolean needsIps(AlgorithmDefinition<C, ?, ?> algorithm, C config) {
         return algorithm.transport(config) instanceof RecordTransport;
     }
 
-    /**
-     * The address of the first node: by default one at which the remote endpoints can reach it.
-     *
-     * @param option the name of the option, for error messages
-     * @param listen its value, {@code [HOST:]PORT}
-     * @throws UsageException if the protocol cannot use the address
-     */
+    /// The address of the first node: by default one at which the remote endpoints can reach it.
+    ///
+    /// @param option the name of the option, for error messages
+    /// @param listen its value, `[HOST:]PORT`
+    /// @throws UsageException if the protocol cannot use the address
     Address first(String option, String listen) {
         Address given = Endpoint.toListen(option, listen);
         boolean isOpen = listen.indexOf(':') < 0 || (mode.isAnnouncingAddress() && Endpoint.isEveryInterface(given));
@@ -85,10 +77,8 @@ record ListenAddresses<C extends Record>(
         }
     }
 
-    /**
-     * All datagrams leave through one socket, but the members of a pool may need different local addresses, such as
-     * IPv4 and IPv6.
-     */
+    /// All datagrams leave through one socket, but the members of a pool may need different local addresses, such as
+    /// IPv4 and IPv6.
     private boolean needsSeveralInterfaces() {
         if (algorithm.transport(config).kind() != Transport.Kind.DATAGRAM) {
             return false;
@@ -101,7 +91,7 @@ record ListenAddresses<C extends Record>(
         return localAddresses > 1;
     }
 
-    /** Without a route, the run takes place all the same, and reports that it has no result. */
+    /// Without a route, the run takes place all the same, and reports that it has no result.
     private String hostTowardsEndpoints() {
         for (Address endpoint : endpoints) {
             Optional<String> host = Endpoint.ownHostTowards(endpoint);
@@ -119,7 +109,7 @@ record ListenAddresses<C extends Record>(
         }
     }
 
-    /** A plan in which the first node of the main group listens at an address, and the others at free ports. */
+    /// A plan in which the first node of the main group listens at an address, and the others at free ports.
     LivePlan plan(LivePlan plan, Scenario scenario, Group main, Address first) {
         boolean isShared = mode.isSharingHost(config) && scenario.groups().size() > 1;
         List<String> missing = new ArrayList<>();

@@ -9,12 +9,11 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.option.Subcommands;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.registry.Labs;
-import dsim.scenarios.workspace.UsageException;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine;
 
-/** {@code live} and {@code serve}: the commands that run algorithms on real sockets. */
+/// `live` and `serve`: the commands that run algorithms on real sockets.
 public final class LiveCommand {
 
     private LiveCommand() {}
@@ -46,7 +45,7 @@ public final class LiveCommand {
         return of(console, command, Subcommands.ALL, new Subcommands()).names();
     }
 
-    /** Replaces {@code serve LAB} by the command of the lab's server, unless an algorithm has a server of that name. */
+    /// Replaces `serve LAB` by the command of the lab's server, unless an algorithm has a server of that name.
     public static ImmutableList<String> withServerOfLab(Console console, ImmutableList<String> words) {
         List<String> server = words.size() > 1 && words.get(0).equals("serve")
                 ? Labs.named(words.get(1)).map(Lab::server).orElse(ImmutableList.of())
@@ -59,12 +58,10 @@ public final class LiveCommand {
                 : ImmutableList.copyOf(Iterables.concat(server, Iterables.skip(words, 2)));
     }
 
-    /**
-     * Adds the live mode that the arguments name, or else all. Descriptions are loaded on demand, starting with
-     * algorithms whose name contains the mode's name.
-     *
-     * @throws UsageException if two algorithms declare modes of the same name
-     */
+    /// Adds the live mode that the arguments name, or else all. Descriptions are loaded on demand, starting with
+    /// algorithms whose name contains the mode's name.
+    ///
+    /// @throws dsim.scenarios.workspace.UsageException if two algorithms declare modes of the same name
     private static Subcommands of(
             Console console, LiveModeDefinition.Command command, ImmutableList<String> words, Subcommands commands) {
         String word = words.isEmpty() ? "" : words.getFirst();

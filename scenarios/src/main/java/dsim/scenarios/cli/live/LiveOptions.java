@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of all commands that run nodes on real sockets. */
+/// The options of all commands that run nodes on real sockets.
 public final class LiveOptions {
 
     @Mixin
@@ -48,21 +48,17 @@ public final class LiveOptions {
     @Mixin
     private SharedOption seed = SharedOption.seed("Random seed (default: a new one, or the scenario's).");
 
-    /**
-     * The maximum duration of the run.
-     *
-     * @throws UsageException if it is not a duration
-     */
+    /// The maximum duration of the run.
+    ///
+    /// @throws UsageException if it is not a duration
     public Optional<Duration> atMost() {
         return atMost.text()
                 .map(text -> OptionValues.value("--for", ValueTypes.atLeast(ValueTypes.DURATION, "1ms"), text));
     }
 
-    /**
-     * Creates the file of the recording, if one is requested. It replaces a {@link FailedAttempt} at the same plan.
-     *
-     * @throws UsageException if any other file has its name, or if it cannot be written
-     */
+    /// Creates the file of the recording, if one is requested. It replaces a [FailedAttempt] at the same plan.
+    ///
+    /// @throws UsageException if any other file has its name, or if it cannot be written
     public Optional<Recorder> recorder(Console console, LivePlan plan) {
         long limit = OptionValues.value("--record-limit", ValueTypes.atLeast(ValueTypes.SIZE, "1KiB"), recordLimit);
         logFile.ifPresent(file -> ResultFile.at(console, file)); // a refusal must leave no empty recording behind
@@ -85,29 +81,25 @@ public final class LiveOptions {
         });
     }
 
-    /**
-     * Opens the log file, if one is requested.
-     *
-     * @throws UsageException if it cannot be written
-     */
+    /// Opens the log file, if one is requested.
+    ///
+    /// @throws UsageException if it cannot be written
     public Optional<LogFile> logFile(Console console) {
         logFile.ifPresent(file -> ResultFile.at(console, file));
         return logFile.map(file -> new LogFile(console, file));
     }
 
-    /**
-     * Rejects the options that need a run on real sockets.
-     *
-     * @param option the option that excludes such a run
-     * @throws UsageException if one of them is given
-     */
+    /// Rejects the options that need a run on real sockets.
+    ///
+    /// @param option the option that excludes such a run
+    /// @throws UsageException if one of them is given
     public void refuseLive(String option) {
         if (record.isPresent() || atMost.text().isPresent() || logFile.isPresent()) {
             throw new UsageException(option + " cannot be combined with --record, --log-file or --for");
         }
     }
 
-    /** The name of the recording as given; empty if there is none. */
+    /// The name of the recording as given; empty if there is none.
     public String recordName() {
         return record.map(Path::toString).orElse("");
     }
@@ -116,12 +108,10 @@ public final class LiveOptions {
         return seed.text();
     }
 
-    /**
-     * The given seed, or the seed in the environment, or a random seed: programs on one network need different random
-     * numbers.
-     *
-     * @throws UsageException if it is not a seed
-     */
+    /// The given seed, or the seed in the environment, or a random seed: programs on one network need different random
+    /// numbers.
+    ///
+    /// @throws UsageException if it is not a seed
     public long seed(Console console) {
         Optional<String> text =
                 seed.text().or(() -> Optional.ofNullable(console.environment().get(Overrides.SEED_VARIABLE)));

@@ -26,10 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Tells the user of any live command that another program has sent nothing, or something that dsim does not understand.
- * It suspects another protocol only of a program that has never been understood.
- */
+/// Tells the user of any live command that another program has sent nothing, or something that dsim does not
+/// understand. It suspects another protocol only of a program that has never been understood.
 final class Misunderstandings implements TraceSink {
 
     private static final int WELL_KNOWN_PORTS = 1024;
@@ -46,7 +44,7 @@ final class Misunderstandings implements TraceSink {
     private final NetworkAdvice network = new NetworkAdvice();
     private final FirstRequests requests;
 
-    /** The subjects of the earlier reports. A program that calls again has another port, but needs no second report. */
+    /// The subjects of the earlier reports. A program that calls again has another port, but needs no second report.
     private final Set<List<Object>> reported = new HashSet<>();
 
     private Optional<Conversation> unreadable = Optional.empty();
@@ -54,15 +52,13 @@ final class Misunderstandings implements TraceSink {
     private long roundNanos;
     private boolean hasSent;
 
-    /** The programs that have sent a valid message, as events name them. The most recent one is last. */
+    /// The programs that have sent a valid message, as events name them. The most recent one is last.
     private final Set<String> understood = new LinkedHashSet<>();
 
-    /**
-     * Follows a run.
-     *
-     * @param nodes the addresses of the run's own nodes by their names
-     * @param output gets the reports while the run lasts
-     */
+    /// Follows a run.
+    ///
+    /// @param nodes the addresses of the run's own nodes by their names
+    /// @param output gets the reports while the run lasts
     Misunderstandings(
             HostControl<?> host,
             ImmutableMap<String, Address> nodes,
@@ -93,7 +89,7 @@ final class Misunderstandings implements TraceSink {
         }
     }
 
-    /** The conversation with another program, which is given as events name it. */
+    /// The conversation with another program, which is given as events name it.
     private Optional<Conversation> conversationWith(Address traced) {
         return host.conversations().stream()
                 .filter(each -> each.peer().port() == traced.port()
@@ -139,7 +135,7 @@ final class Misunderstandings implements TraceSink {
                 isUnderstood(conversation) ? Optional.empty() : Optional.of(cause(conversation)));
     }
 
-    /** The messages that were refused, and those that have stayed incomplete. */
+    /// The messages that were refused, and those that have stayed incomplete.
     UnreadMessages unread() {
         UnreadMessages all = unread;
         for (Conversation each : host.conversations()) {
@@ -150,18 +146,16 @@ final class Misunderstandings implements TraceSink {
         return all;
     }
 
-    /** A program that was understood may well be cut off within a message, or send a line end after it. */
+    /// A program that was understood may well be cut off within a message, or send a line end after it.
     private boolean isUnfinished(Conversation conversation) {
         return conversation.isIncomplete()
                 && !new String(conversation.bytes().toByteArray(), StandardCharsets.ISO_8859_1).isBlank()
                 && (conversation.isClosed() ? conversation.stage() != Stage.HEARD : isOverdue(conversation));
     }
 
-    /**
-     * Looks once a second for programs whose first message is overdue.
-     *
-     * @param round how long a connected program may be silent because it waits for a round
-     */
+    /// Looks once a second for programs whose first message is overdue.
+    ///
+    /// @param round how long a connected program may be silent because it waits for a round
     void watch(BooleanSupplier lacksResult, Duration round) {
         roundNanos = round.toNanos();
         lookAt(LOOK_EVERY_NANOS, lacksResult);
@@ -178,20 +172,16 @@ final class Misunderstandings implements TraceSink {
         });
     }
 
-    /**
-     * A caller always owes a message, and so does a program that has got a request. Other messages need no answer, so
-     * their receiver owes a message only while the command has got nowhere.
-     */
+    /// A caller always owes a message, and so does a program that has got a request. Other messages need no answer, so
+    /// their receiver owes a message only while the command has got nowhere.
     private boolean owesMessage(Conversation conversation, boolean isStuck) {
         return conversation.stage() == Stage.CALLED
                 ? !conversation.isClosed()
                 : isStuck || requests.in(conversation).isPresent();
     }
 
-    /**
-     * A silent program may just be slow, or wait for its user to type. But in another dialect, it may expect dsim to
-     * speak first.
-     */
+    /// A silent program may just be slow, or wait for its user to type. But in another dialect, it may expect dsim to
+    /// speak first.
     private boolean hasLikelyCause(Conversation conversation) {
         return conversation.bytes().size() > 0
                 || conversation.stage() == Stage.CONNECTING
@@ -210,7 +200,7 @@ final class Misunderstandings implements TraceSink {
                 > (conversation.bytes().size() > 0 ? INCOMPLETE_AFTER_NANOS : SILENT_AFTER_NANOS);
     }
 
-    /** The other programs that have accepted a connection or sent something. */
+    /// The other programs that have accepted a connection or sent something.
     ImmutableSet<Address> present() {
         return host.conversations().stream()
                 .filter(each -> each.stage() != Stage.CONNECTING && !nodes.containsValue(each.peer()))
@@ -223,7 +213,7 @@ final class Misunderstandings implements TraceSink {
                 .filter(each -> each.stage() != Stage.HEARD && !nodes.containsValue(each.peer()));
     }
 
-    /** Of many silent machines with the same port, such as the addresses of a DNS seed, only the first is reported. */
+    /// Of many silent machines with the same port, such as the addresses of a DNS seed, only the first is reported.
     private void report(Conversation conversation, boolean withCause) {
         List<Object> topic = conversation.bytes().size() == 0 && !conversation.isCaller()
                 ? List.of(conversation.peer().port(), conversation.stage())
@@ -234,12 +224,10 @@ final class Misunderstandings implements TraceSink {
         }
     }
 
-    /**
-     * The likely cause of the failure of a run.
-     *
-     * @param hasGivenUp whether the command has ended by itself; otherwise, a silent program may not have had enough
-     *     time
-     */
+    /// The likely cause of the failure of a run.
+    ///
+    /// @param hasGivenUp whether the command has ended by itself; otherwise, a silent program may not have had enough
+    ///     time
     Optional<String> causeOfFailure(boolean hasGivenUp) {
         return NetworkAdvice.onFirewall(host.contacts())
                 .or(() -> causeInConversations(hasGivenUp))
@@ -257,7 +245,7 @@ final class Misunderstandings implements TraceSink {
         return ofNetwork;
     }
 
-    /** A server at a well-known port speaks the protocol of that port, so another dialect would not help. */
+    /// A server at a well-known port speaks the protocol of that port, so another dialect would not help.
     private Optional<String> adviceOnUnanswered(Address server) {
         String port = "UDP port " + server.port();
         boolean isWellKnown = server.port() < WELL_KNOWN_PORTS;
@@ -286,18 +274,16 @@ final class Misunderstandings implements TraceSink {
                         : sentences(each, isSuspect(each, hasGivenUp)));
     }
 
-    /**
-     * Whether a failed command should name a cause for a partner that it has never understood. Another dialect is
-     * always worth a try. Otherwise, hanging up without a word is no sign of another protocol, because a server without
-     * a free slot does the same.
-     */
+    /// Whether a failed command should name a cause for a partner that it has never understood. Another dialect is
+    /// always worth a try. Otherwise, hanging up without a word is no sign of another protocol, because a server
+    /// without a free slot does the same.
     private boolean isSuspect(Conversation conversation, boolean hasGivenUp) {
         return alternatives.dialects().isPresent()
                 || hasLikelyCause(conversation)
                 || (!conversation.isClosed() && (hasGivenUp || isOverdue(conversation)));
     }
 
-    /** Any attempt to use TCP leaves a conversation or a failed contact. */
+    /// Any attempt to use TCP leaves a conversation or a failed contact.
     private boolean wereDatagramsUnanswered() {
         return hasSent
                 && host.conversations().isEmpty()
@@ -342,9 +328,8 @@ final class Misunderstandings implements TraceSink {
                                 ". Your own programs can run together in the simulator with any protocol: see 'Your own programs' in the manual");
     }
 
-    /**
-     * A server may answer another dialect differently. But a program that speaks first would send the same bytes again.
-     */
+    /// A server may answer another dialect differently. But a program that speaks first would send the same bytes
+    /// again.
     private Optional<String> helpfulDialects(Conversation conversation) {
         boolean hasSpokenFirst = conversation.isCaller() || (conversation.stage() == Stage.HEARD && !hasSent);
         boolean hasFixedAnswer =

@@ -13,21 +13,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Advises a user whose messages never got as far as the other program, because of their size, a name, a route or a
- * firewall.
- */
+/// Advises a user whose messages never got as far as the other program, because of their size, a name, a route or a
+/// firewall.
 final class NetworkAdvice implements TraceSink {
 
     private static final String UNKNOWN_NAME =
             "This machine cannot resolve the host name. Check its spelling, and your network connection";
 
-    /** So many machines are hardly all down. */
+    /// So many machines are hardly all down.
     private static final int BLOCKED_ADDRESSES_MIN = 10;
 
     private static final int RECEIVERS_MAX = 1000;
 
-    /** For each other program, the number of messages to it that have left this machine. */
+    /// For each other program, the number of messages to it that have left this machine.
     private final Map<Address, Long> sent = new LinkedHashMap<>();
 
     private Optional<String> onUnsentDatagrams = Optional.empty();
@@ -49,12 +47,12 @@ final class NetworkAdvice implements TraceSink {
         }
     }
 
-    /** Events name the nodes of the run by their names, and other programs by their whole address. */
+    /// Events name the nodes of the run by their names, and other programs by their whole address.
     private static boolean isOtherProgram(Address peer) {
         return peer.host().contains(":");
     }
 
-    /** The first address to which a message has left this machine. */
+    /// The first address to which a message has left this machine.
     Optional<Address> firstReceiver() {
         return sent.entrySet().stream()
                 .filter(each -> each.getValue() > 0)
@@ -62,7 +60,7 @@ final class NetworkAdvice implements TraceSink {
                 .findFirst();
     }
 
-    /** If one address of a name had a route, it does not matter that its IPv6 addresses had none. */
+    /// If one address of a name had a route, it does not matter that its IPv6 addresses had none.
     private Optional<String> onDatagrams() {
         if (hasOversize) {
             return Optional.of(
@@ -71,7 +69,7 @@ final class NetworkAdvice implements TraceSink {
         return firstReceiver().isPresent() ? Optional.empty() : onUnsentDatagrams;
     }
 
-    /** The advice if no connection has opened, although many addresses with the same port had a route. */
+    /// The advice if no connection has opened, although many addresses with the same port had a route.
     static Optional<String> onFirewall(Contacts contacts) {
         Multiset<Integer> ports = LinkedHashMultiset.create();
         contacts.failed().forEach((peer, reason) -> {
@@ -88,10 +86,8 @@ final class NetworkAdvice implements TraceSink {
                 .findFirst();
     }
 
-    /**
-     * The advice without its last full stop. It is empty if any address has refused or timed out, because that address
-     * had a route.
-     */
+    /// The advice without its last full stop. It is empty if any address has refused or timed out, because that address
+    /// had a route.
     Optional<String> of(Contacts contacts) {
         if (contacts.failed().isEmpty()) {
             return onDatagrams();

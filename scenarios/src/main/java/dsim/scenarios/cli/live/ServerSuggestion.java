@@ -12,17 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the {@code serve} command that a client without a server needs. */
+/// Finds the `serve` command that a client without a server needs.
 final class ServerSuggestion {
 
     private ServerSuggestion() {}
 
     private record Server(AlgorithmDefinition<?, ?, ?> algorithm, LiveModeDefinition<?, ?, ?> mode) {
 
-        /**
-         * Whether the server offers the same choice, such as a transport or a dialect. Numbers and times concern only
-         * the client.
-         */
+        /// Whether the server offers the same choice, such as a transport or a dialect. Numbers and times concern only
+        /// the client.
         boolean offers(String parameter, String word) {
             return Stream.concat(ParamOption.of(algorithm.config()).stream(), ParamOption.of(mode.options()).stream())
                     .anyMatch(param ->
@@ -30,11 +28,9 @@ final class ServerSuggestion {
         }
     }
 
-    /**
-     * The command with the client's word, or else the first command with the client's messages.
-     *
-     * @param choices the values that the user has given to the client, by parameter
-     */
+    /// The command with the client's word, or else the first command with the client's messages.
+    ///
+    /// @param choices the values that the user has given to the client, by parameter
     static Optional<Command> of(
             Console console,
             AlgorithmDefinition<?, ?, ?> client,

@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
-/** The scenario whose election {@code measure elections} counts instead of the textbook's elections. */
+/// The scenario whose election `measure elections` counts instead of the textbook's elections.
 final class MeasuredElection {
 
     @Parameters(
@@ -50,17 +50,15 @@ final class MeasuredElection {
         return name.isPresent();
     }
 
-    /** The part of the command line that names the scenario. */
+    /// The part of the command line that names the scenario.
     ImmutableList<String> words() {
         return Streams.concat(name.stream(), changes.words().stream(), consent.get().arguments().stream())
                 .collect(toImmutableList());
     }
 
-    /**
-     * Refuses options that would be ignored, given the words that set the study's own options.
-     *
-     * @return the study's options that change the scenario instead
-     */
+    /// Refuses options that would be ignored, given the words that set the study's own options.
+    ///
+    /// @return the study's options that change the scenario instead
     List<String> check(Console console, List<String> ofStudy) {
         if (name.isEmpty() && !words().isEmpty()) {
             changes.refuseParameters();

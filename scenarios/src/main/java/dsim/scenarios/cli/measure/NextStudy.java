@@ -17,10 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * The command that repeats a study of an overlay, with all changes that it needs to show whom new peers prefer. It
- * makes no change that the study already has, so a user who follows the advice does not get it again.
- */
+/// The command that repeats a study of an overlay, with all changes that it needs to show whom new peers prefer. It
+/// makes no change that the study already has, so a user who follows the advice does not get it again.
 final class NextStudy {
 
     private static final int PEERS = 50;
@@ -33,18 +31,18 @@ final class NextStudy {
     private final Duration youngestJoin;
     private final Duration gap;
 
-    /** The groups of peers, in the order of their starts. */
+    /// The groups of peers, in the order of their starts.
     private final List<Group> groups;
 
     private final Group largest;
     private final List<String> words;
 
-    /** What the command does differently, such as {@code uses 50 peers}. */
+    /// What the command does differently, such as `uses 50 peers`.
     private final List<String> changes = new ArrayList<>();
 
     private int addedPeers;
 
-    /** Begins with the command of a study, and with the times of the joins in at least one of its runs. */
+    /// Begins with the command of a study, and with the times of the joins in at least one of its runs.
     NextStudy(Command study, Scenario scenario, List<Joins.Times> times, List<Long> seeds) {
         this.scenario = scenario;
         this.seeds = seeds;
@@ -59,7 +57,7 @@ final class NextStudy {
         words = new ArrayList<>(study.words());
     }
 
-    /** Whether more than a tenth of the peers start before the previous peer has joined. */
+    /// Whether more than a tenth of the peers start before the previous peer has joined.
     boolean areStartsTooClose() {
         List<Duration> starts = starts();
         long tooEarly = IntStream.range(1, starts.size())
@@ -68,9 +66,7 @@ final class NextStudy {
         return 10 * tooEarly > starts.size();
     }
 
-    /**
-     * Lets at least 50 peers join one after the other, before any crash and before the stop, with at least five seeds.
-     */
+    /// Lets at least 50 peers join one after the other, before any crash and before the stop, with at least five seeds.
     void letEnoughPeersJoin() {
         int missing = PEERS - groups.stream().mapToInt(Group::size).sum();
         Duration formerStart = Collections.max(starts());
@@ -96,7 +92,7 @@ final class NextStudy {
         }
     }
 
-    /** Raises the number of seeds by this factor, in steps of five. */
+    /// Raises the number of seeds by this factor, in steps of five.
     void multiplySeeds(double factor) {
         useSeeds(SEEDS * (long) Math.ceil(seeds.size() * factor / SEEDS));
     }
@@ -113,7 +109,7 @@ final class NextStudy {
         return "To learn more, run the command under \"next\". It " + WordList.of(changes) + ".";
     }
 
-    /** {@code --sizes} changes the largest group of the scenario, which may consist of servers. */
+    /// `--sizes` changes the largest group of the scenario, which may consist of servers.
     private void addPeers(int missing) {
         addedPeers = missing;
         String path = "nodes." + largest.name() + ".count";
@@ -130,7 +126,7 @@ final class NextStudy {
         changes.add("uses " + PEERS + " peers");
     }
 
-    /** Starts one group after the other, and returns the time of the last start. */
+    /// Starts one group after the other, and returns the time of the last start.
     private Duration spaceStarts() {
         Duration next = groups.getFirst().start().at();
         for (Group group : groups) {
@@ -158,7 +154,7 @@ final class NextStudy {
         return group.count().orElse(1) + (group.name().equals(largest.name()) ? addedPeers : 0);
     }
 
-    /** The start times of all peers, the earliest first. */
+    /// The start times of all peers, the earliest first.
     private List<Duration> starts() {
         return groups.stream()
                 .flatMap(group -> IntStream.range(0, count(group)).mapToObj(group.start()::of))
@@ -171,7 +167,7 @@ final class NextStudy {
         Collections.addAll(words, "--set", path + "=" + value);
     }
 
-    /** Removes each use of an option whose value begins with the prefix. */
+    /// Removes each use of an option whose value begins with the prefix.
     private void remove(String option, String prefix) {
         for (int i = words.size() - 2; i >= 0; i--) {
             if (words.get(i).equals(option) && words.get(i + 1).startsWith(prefix)) {

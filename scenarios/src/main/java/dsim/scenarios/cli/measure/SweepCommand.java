@@ -66,7 +66,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code sweep}: runs a scenario with many seeds at every point of a grid. */
+/// `sweep`: runs a scenario with many seeds at every point of a grid.
 @Command(
         name = "sweep",
         description = "Reports means over many seeds, and can vary settings.",
@@ -125,7 +125,7 @@ public final class SweepCommand implements Callable<Integer> {
     @Mixin
     private MarkdownOption markdown = new MarkdownOption();
 
-    /** What is left untested at any point of the grid. */
+    /// What is left untested at any point of the grid.
     private Untested untested = Untested.NOTHING;
 
     @Mixin
@@ -342,7 +342,7 @@ public final class SweepCommand implements Callable<Integer> {
         }
     }
 
-    /** The command that reproduces one run. */
+    /// The command that reproduces one run.
     private dsim.document.Command again(String seed, List<String> settings) {
         Request request = changed.get().request();
         return console.call()

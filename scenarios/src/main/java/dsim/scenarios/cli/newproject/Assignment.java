@@ -11,16 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.MissingResourceException;
 
-/**
- * The examples for teachers. Each has a page for students, a skeleton, a reference solution, and a checker with duties.
- */
+/// The examples for teachers. Each has a page for students, a skeleton, a reference solution, and a checker with
+/// duties.
 enum Assignment {
     BULLY("lab2.py"),
     GCD("lab1.py"),
     FOREX("lab3.py"),
     BITCOIN("lab5.py");
 
-    /** The assignments, by the value of {@code --example}. */
+    /// The assignments, by the value of `--example`.
     static final ImmutableMap<String, Assignment> NAMED = ImmutableMap.of(
             "assignment-bully", BULLY,
             "assignment-gcd", GCD,
@@ -34,7 +33,7 @@ enum Assignment {
         this.program = program;
     }
 
-    /** Creates the directory, and says what to do next. */
+    /// Creates the directory, and says what to do next.
     void create(Console console, Path name) {
         new NewDirectory(console, name).create(this::writeTo);
         console.out().println(name + ": created. README.md explains it. This marks the skeleton, which fails:");
@@ -56,10 +55,8 @@ enum Assignment {
         }
     }
 
-    /**
-     * All pages end alike. The type checker refuses two modules of one name, so the Python resources begin with the
-     * lab's name.
-     */
+    /// All pages end alike. The type checker refuses two modules of one name, so the Python resources begin with the
+    /// lab's name.
     private void writeTo(Path directory) throws IOException {
         String lab = Ascii.toLowerCase(name());
         String example = "assignment-" + lab + "/";

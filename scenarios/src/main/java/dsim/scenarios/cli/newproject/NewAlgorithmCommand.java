@@ -17,7 +17,7 @@ import javax.lang.model.SourceVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code new algorithm}: creates a Maven project with a working algorithm and its tests. */
+/// `new algorithm`: creates a Maven project with a working algorithm and its tests.
 @Command(
         name = "algorithm",
         description = "Creates a Maven project with a small algorithm that runs and is tested.",
@@ -70,13 +70,13 @@ public final class NewAlgorithmCommand implements Callable<Integer> {
         return name.replace("-", "");
     }
 
-    /** Different builds have different versions: Maven keeps a copy of each. */
+    /// Different builds have different versions: Maven keeps a copy of each.
     private static String version(Path jar) throws IOException {
         String hash = MoreFiles.asByteSource(jar).hash(Hashing.sha256()).toString();
         return BuildVersion.number() + "-" + hash.substring(0, 8);
     }
 
-    /** Writes the project without its copy of dsim. */
+    /// Writes the project without its copy of dsim.
     static void writeFiles(Path project, String name, String version) throws IOException {
         String type = CaseFormat.LOWER_HYPHEN.to(CaseFormat.UPPER_CAMEL, name);
         String code = "src/main/java/" + packageName(name) + "/";

@@ -15,21 +15,17 @@ import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/**
- * The directory that {@code new} writes. Its files are written to a draft beside it, so a failure leaves none of them.
- */
+/// The directory that `new` writes. Its files are written to a draft beside it, so a failure leaves none of them.
 record NewDirectory(Console console, Path name) {
 
-    /** Writes the files of a directory. */
+    /// Writes the files of a directory.
     interface Content {
         void writeTo(Path directory) throws IOException;
     }
 
-    /**
-     * Creates the directory.
-     *
-     * @throws UsageException if it exists or cannot be written
-     */
+    /// Creates the directory.
+    ///
+    /// @throws UsageException if it exists or cannot be written
     void create(Content content) {
         if (Files.exists(path(), LinkOption.NOFOLLOW_LINKS)) {
             throw new UsageException("'" + name + "' already exists: remove it, or choose another name");
@@ -37,16 +33,14 @@ record NewDirectory(Console console, Path name) {
         write(content, "created");
     }
 
-    /**
-     * Creates the directory, or adds to it. Files of the same name are replaced.
-     *
-     * @throws UsageException if it cannot be written
-     */
+    /// Creates the directory, or adds to it. Files of the same name are replaced.
+    ///
+    /// @throws UsageException if it cannot be written
     void update(Content content) {
         write(content, "written");
     }
 
-    /** The text of a resource of this package. */
+    /// The text of a resource of this package.
     static String template(String resource) throws IOException {
         return Resources.toString(Resources.getResource(NewDirectory.class, resource), StandardCharsets.UTF_8);
     }

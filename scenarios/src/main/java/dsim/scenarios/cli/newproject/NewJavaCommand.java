@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code new java}: creates a small lab in Java with its scenarios. */
+/// `new java`: creates a small lab in Java with its scenarios.
 @Command(
         name = "java",
         description = "Creates a small lab in Java, with sockets and threads, and its scenarios.",

@@ -8,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
-/** Writes an example with programs and scenarios, and says what to do with it. */
+/// Writes an example with programs and scenarios, and says what to do with it.
 record NewLab(Console console, Path name) {
 
     static final ImmutableList<String> SCENARIOS = ImmutableList.of("lab.yaml", "chaos.yaml");
 
-    /** Creates the directory with these files, each from the resource that the function names. */
+    /// Creates the directory with these files, each from the resource that the function names.
     void write(Iterable<String> files, UnaryOperator<String> resource) {
         new NewDirectory(console, name).create(lab -> {
             for (String file : files) {
@@ -25,7 +25,7 @@ record NewLab(Console console, Path name) {
         });
     }
 
-    /** Prints the next commands, and returns the exit code. */
+    /// Prints the next commands, and returns the exit code.
     int invite() {
         console.out().println(name + ": created. Run it, then look for its defect:");
         console.out()
@@ -37,7 +37,7 @@ record NewLab(Console console, Path name) {
         return ExitCode.OK;
     }
 
-    /** Prints the commands that measure an overlay, and returns the exit code. */
+    /// Prints the commands that measure an overlay, and returns the exit code.
     int inviteToMeasure() {
         String lab = name.resolve("lab.yaml").toString();
         console.out().println(name + ": created. Draw its overlay, then measure it with five seeds:");

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/** {@code new library}: copies dsim as a library into an existing project. */
+/// `new library`: copies dsim as a library into an existing project.
 @Command(
         name = "library",
         description = "Adds dsim and @SimTest to the Maven project in this directory.",
@@ -17,7 +17,7 @@ public final class NewLibraryCommand implements Callable<Integer> {
 
     static final String DIRECTORY = "dsim-repository";
 
-    /** Guava is part of the API. The library holds all other dependencies under names of its own. */
+    /// Guava is part of the API. The library holds all other dependencies under names of its own.
     private static final String GUAVA =
             "<dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>";
 
@@ -35,7 +35,7 @@ public final class NewLibraryCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** The content of the directory {@value #DIRECTORY}. */
+    /// The content of the directory {@value #DIRECTORY}.
     static NewDirectory.Content repository() {
         Path jar = ProjectRepository.programJar("dsim-library.jar");
         Path sources = ProjectRepository.programJar("dsim-sources.jar");
@@ -49,7 +49,7 @@ public final class NewLibraryCommand implements Callable<Integer> {
         };
     }
 
-    /** The lines that a {@code pom.xml} needs to use the repository. */
+    /// The lines that a `pom.xml` needs to use the repository.
     static String snippet() throws IOException {
         return NewDirectory.template("library/library.xml").replace("#version#", BuildVersion.number());
     }

@@ -14,14 +14,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code new python}: creates a small lab in Python with its scenarios. */
+/// `new python`: creates a small lab in Python with its scenarios.
 @Command(
         name = "python",
         description = "Creates a small lab in Python with its scenarios.",
         mixinStandardHelpOptions = true)
 public final class NewPythonCommand implements Callable<Integer> {
 
-    /** This example is for measuring, and has no defect to hunt. */
+    /// This example is for measuring, and has no defect to hunt.
     private static final String GOSSIP = "gossip";
 
     private static final ImmutableListMultimap<String, String> PROGRAMS =

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** A Maven repository inside a user's project, with one artifact made of this program's jars. */
+/// A Maven repository inside a user's project, with one artifact made of this program's jars.
 record ProjectRepository(Path root, String artifact, String version) {
 
-    /** A jar in the directory of the dsim.jar that this process runs from. */
+    /// A jar in the directory of the dsim.jar that this process runs from.
     static Path programJar(String name) {
         Path program = Path.of(System.getProperty("java.class.path", ""));
         if (!program.endsWith("dsim.jar")) {
@@ -23,12 +23,12 @@ record ProjectRepository(Path root, String artifact, String version) {
         return jar;
     }
 
-    /** Adds a jar whose name ends in a suffix such as {@code .jar} or {@code -junit.jar}. */
+    /// Adds a jar whose name ends in a suffix such as `.jar` or `-junit.jar`.
     void addJar(Path jar, String suffix) throws IOException {
         Files.copy(jar, file(suffix), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Adds the description of the artifact, with its {@code dependency} elements. */
+    /// Adds the description of the artifact, with its `dependency` elements.
     void addPom(String dependencies) throws IOException {
         Files.writeString(
                 file(".pom"),

@@ -19,13 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * The addresses in a table: in each row {@code HOST:PORT}, or a host and a port in two cells. A single row may have
- * several.
- *
- * @param lines each distinct address with its first line
- * @param summary what was read and what was left out
- */
+/// The addresses in a table: in each row `HOST:PORT`, or a host and a port in two cells. A single row may have several.
+///
+/// @param lines each distinct address with its first line
+/// @param summary what was read and what was left out
 record AddressList(ImmutableMap<String, Integer> lines, String summary) {
 
     private static final String HOST = "(seed)?(ip|ipaddress|address|addr|host|hostname)";
@@ -36,11 +33,9 @@ record AddressList(ImmutableMap<String, Integer> lines, String summary) {
     private static final TableKind KIND = new TableKind(
             row -> !addresses(row).isEmpty() || row.has(DOTTED_HOST.asMatchPredicate()), HOST + "|" + PORT);
 
-    /**
-     * Reads a table.
-     *
-     * @throws TableException if a row has no address, or several
-     */
+    /// Reads a table.
+    ///
+    /// @throws TableException if a row has no address, or several
     static AddressList parse(String text) {
         String joined = text.replaceAll(" {1,20}: {0,20}(?=[0-9])|: {1,20}(?=[0-9]++(?![.:-]))", ":");
         TableOptions options = new TableOptions(true, Optional.empty());
@@ -78,10 +73,7 @@ record AddressList(ImmutableMap<String, Integer> lines, String summary) {
         return new AddressList(ImmutableMap.copyOf(lines), table.summary(named, used));
     }
 
-    /**
-     * Whether a row is a title such as {@code Seeds 2026}. Above host names with dots, it is not read as a host and a
-     * port.
-     */
+    /// Whether a row is a title such as `Seeds 2026`. Above host names with dots, it is not read as a host and a port.
     private static boolean isTitle(TableRow row) {
         return row.width() == 2
                 && row.cell(0).matches("[A-Z][a-z]+")

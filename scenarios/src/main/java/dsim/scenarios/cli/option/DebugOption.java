@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** The option that runs one node under a debugger. */
+/// The option that runs one node under a debugger.
 public final class DebugOption {
 
     private static final Pattern SYNTAX = Pattern.compile("([^:]+)(?::([0-9]{1,5}))?");
@@ -32,22 +32,18 @@ public final class DebugOption {
                     + " and Java waits for a debugger at 127.0.0.1:" + PORT + ".")
     private Optional<String> given = Optional.empty();
 
-    /**
-     * Refuses the option where no program runs.
-     *
-     * @throws UsageException if it is given
-     */
+    /// Refuses the option where no program runs.
+    ///
+    /// @throws UsageException if it is given
     public void refuse(String reason) {
         if (given.isPresent()) {
             throw new UsageException("--debug " + given.get() + ": " + reason);
         }
     }
 
-    /**
-     * Returns the debugger for the run, if the option is given.
-     *
-     * @throws UsageException if it names no node that runs a program
-     */
+    /// Returns the debugger for the run, if the option is given.
+    ///
+    /// @throws UsageException if it names no node that runs a program
     public Optional<Debugger> open(Console console, Scenario scenario, Interruption interruption) {
         if (given.isEmpty()) {
             return Optional.empty();
@@ -78,7 +74,7 @@ public final class DebugOption {
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))));
     }
 
-    /** Talks to the user on standard error, because the report goes to standard output. */
+    /// Talks to the user on standard error, because the report goes to standard output.
     private record Terminal(String node, int port, Console console, Interruption interruption, BufferedReader in)
             implements Debugger {
 

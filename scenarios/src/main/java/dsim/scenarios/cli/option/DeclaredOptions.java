@@ -15,16 +15,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** The options and arguments that a record declares. */
+/// The options and arguments that a record declares.
 public final class DeclaredOptions<O extends Record> {
 
-    /** Begins the value of an option that takes the one of another option; see {@link dsim.algorithm.Param#bare}. */
+    /// Begins the value of an option that takes the one of another option; see [dsim.algorithm.Param#bare].
     private static final String BORROWED = "=";
 
     private final Class<O> record;
     private final ImmutableMap<ArgSpec, ParamOption> options;
 
-    /** Adds the options of a record to a command. */
+    /// Adds the options of a record to a command.
     public DeclaredOptions(Class<O> record, CommandSpec spec) {
         this.record = record;
         this.options = ParamOption.of(record).stream()
@@ -33,7 +33,7 @@ public final class DeclaredOptions<O extends Record> {
         options.keySet().forEach(spec::add);
     }
 
-    /** The default value for the help. Lists have no brackets on the command line. */
+    /// The default value for the help. Lists have no brackets on the command line.
     private static Optional<String> byDefault(ParamOption param) {
         return param.type() == boolean.class
                 ? Optional.empty()
@@ -42,12 +42,10 @@ public final class DeclaredOptions<O extends Record> {
                         .map(value -> param.isList() ? value.replaceAll("[\\[\\] ]", "") : value);
     }
 
-    /**
-     * The record with the values on the command line.
-     *
-     * @param ignored the options that count as not given
-     * @throws UsageException if a value is invalid, or the record rejects the values
-     */
+    /// The record with the values on the command line.
+    ///
+    /// @param ignored the options that count as not given
+    /// @throws UsageException if a value is invalid, or the record rejects the values
     public O read(Console console, ParseResult parsed, List<String> ignored) {
         ImmutableMap.Builder<String, Tree> given = ImmutableMap.builder();
         ImmutableMap<ArgSpec, ArgSpec> borrowed = borrowed(parsed);
@@ -70,7 +68,7 @@ public final class DeclaredOptions<O extends Record> {
         }
     }
 
-    /** The options without a value that take the one of another option, with that option. */
+    /// The options without a value that take the one of another option, with that option.
     private ImmutableMap<ArgSpec, ArgSpec> borrowed(ParseResult parsed) {
         ImmutableMap.Builder<ArgSpec, ArgSpec> borrowed = ImmutableMap.builder();
         for (ArgSpec option : options.keySet()) {
@@ -86,7 +84,7 @@ public final class DeclaredOptions<O extends Record> {
         return borrowed.buildOrThrow();
     }
 
-    /** The part of the command line that sets these options. */
+    /// The part of the command line that sets these options.
     public ImmutableList<String> words(ParseResult parsed) {
         ImmutableList.Builder<String> words = ImmutableList.builder();
         for (ArgSpec option : options.keySet()) {

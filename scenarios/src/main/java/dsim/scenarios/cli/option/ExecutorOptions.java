@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that select where runs are executed. They do not affect the results. */
+/// The options that select where runs are executed. They do not affect the results.
 public final class ExecutorOptions {
 
     private static final long PATIENCE_MILLIS = 15_000;
@@ -30,21 +30,17 @@ public final class ExecutorOptions {
             description = "Master URL of a Spark cluster, such as spark://HOST:7077 or yarn (default: this machine).")
     private Optional<String> cluster = Optional.empty();
 
-    /**
-     * Checks the options.
-     *
-     * @throws UsageException if one of them is invalid
-     */
+    /// Checks the options.
+    ///
+    /// @throws UsageException if one of them is invalid
     public void check(Console console) {
         jobs.count();
         cluster.ifPresent(url -> new SparkConnection(console, url));
     }
 
-    /**
-     * Connects to the cluster, if there is one.
-     *
-     * @param interruption ends the runs
-     */
+    /// Connects to the cluster, if there is one.
+    ///
+    /// @param interruption ends the runs
     public RunExecutor open(Console console, Scenario scenario, Interruption interruption) {
         if (cluster.isEmpty()) {
             return new LocalExecutor(jobs.count(scenario), interruption);

@@ -7,7 +7,7 @@ import dsim.scenarios.workspace.UsageException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The option for the number of parallel jobs. It does not affect the results. */
+/// The option for the number of parallel jobs. It does not affect the results.
 public final class Jobs {
 
     private static final int MOST = 1024;
@@ -18,21 +18,17 @@ public final class Jobs {
             description = "Number of parallel jobs (default: CPU count; twice that for Python programs).")
     private Optional<Integer> asked = Optional.empty();
 
-    /**
-     * The number of parallel jobs.
-     *
-     * @throws UsageException if it is invalid
-     */
+    /// The number of parallel jobs.
+    ///
+    /// @throws UsageException if it is invalid
     public int count() {
         return count(1);
     }
 
-    /**
-     * The number of parallel runs of a scenario. A run of Python programs often waits for one of their processes, so a
-     * processor has room for two runs. JVMs compile in the background, and keep the processors busy without that.
-     *
-     * @throws UsageException if it is invalid
-     */
+    /// The number of parallel runs of a scenario. A run of Python programs often waits for one of their processes, so a
+    /// processor has room for two runs. JVMs compile in the background, and keep the processors busy without that.
+    ///
+    /// @throws UsageException if it is invalid
     public int count(Scenario scenario) {
         boolean hasJvms = ProgramSettings.anyIn(scenario, program -> program.language() == Language.JAVA);
         return count(scenario.hasPrograms() && !hasJvms ? 2 : 1);

@@ -14,16 +14,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Parses values of options in the syntax of scenarios. */
+/// Parses values of options in the syntax of scenarios.
 public final class OptionValues {
 
     private OptionValues() {}
 
-    /**
-     * Parses a value.
-     *
-     * @throws UsageException if the text is invalid
-     */
+    /// Parses a value.
+    ///
+    /// @throws UsageException if the text is invalid
     public static <T> T value(String option, Scalar<T> kind, String text) {
         try {
             return kind.parse(text);
@@ -32,21 +30,17 @@ public final class OptionValues {
         }
     }
 
-    /**
-     * Parses a duration that is not zero.
-     *
-     * @throws UsageException if the text is invalid
-     */
+    /// Parses a duration that is not zero.
+    ///
+    /// @throws UsageException if the text is invalid
     public static Duration duration(String option, String text) {
         return value(option, ValueTypes.atLeast(ValueTypes.DURATION, "1ns"), text);
     }
 
-    /**
-     * Parses a range of seeds such as {@code 1..30}, or their number.
-     *
-     * @param most the maximum number of seeds
-     * @throws UsageException if the text is invalid, or the range too large
-     */
+    /// Parses a range of seeds such as `1..30`, or their number.
+    ///
+    /// @param most the maximum number of seeds
+    /// @throws UsageException if the text is invalid, or the range too large
     public static SeedRange seeds(String text, long most) {
         SeedRange range;
         try {
@@ -60,11 +54,9 @@ public final class OptionValues {
         return range;
     }
 
-    /**
-     * The nodes that an option names, by their names, their identifiers or their group.
-     *
-     * @throws UsageException if the scenario lacks one of the names
-     */
+    /// The nodes that an option names, by their names, their identifiers or their group.
+    ///
+    /// @throws UsageException if the scenario lacks one of the names
     public static ImmutableSet<String> nodes(String option, List<String> names, Scenario scenario) {
         ImmutableSet.Builder<String> selected = ImmutableSet.builder();
         for (String word : names) {

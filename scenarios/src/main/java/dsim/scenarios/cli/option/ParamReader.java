@@ -20,19 +20,17 @@ import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
 import java.util.Optional;
 
-/** Reads the value of a parameter from the command line, or from the file that the command line names. */
+/// Reads the value of a parameter from the command line, or from the file that the command line names.
 record ParamReader(Console console, ParamOption param) {
 
     private static final int FILE_MEBIBYTES = 64;
 
-    /**
-     * Parses and validates the value of the option.
-     *
-     * @param option the name by which the option was given
-     * @param given the text after the option, or the name of a file; lists are separated by commas or, in a file, by
-     *     lines
-     * @throws UsageException if the value is invalid
-     */
+    /// Parses and validates the value of the option.
+    ///
+    /// @param option the name by which the option was given
+    /// @param given the text after the option, or the name of a file; lists are separated by commas or, in a file, by
+    ///     lines
+    /// @throws UsageException if the value is invalid
     Tree read(String option, String given) {
         String text = param.declaration().file() ? content(given) : given;
         String where = param.declaration().file() || param.isArgument() ? given : option + " " + given;
@@ -62,7 +60,7 @@ record ParamReader(Console console, ParamOption param) {
         return value;
     }
 
-    /** The value in a file, converted to the syntax of scenarios. */
+    /// The value in a file, converted to the syntax of scenarios.
     private String content(String name) {
         if (name.matches("(?is)(magnet:\\?|https?://).*")) {
             throw new UsageException("magnet links and URLs are not supported; expected the name of a file: "
@@ -76,7 +74,7 @@ record ParamReader(Console console, ParamOption param) {
         return param.type() == ByteString.class ? ByteString.of(file.bytes()).toHex() : cleaned(file);
     }
 
-    /** The text of a file; as a {@link CleanTable} if the type of the parameter provides one. */
+    /// The text of a file; as a [CleanTable] if the type of the parameter provides one.
     private String cleaned(InputFile file) {
         String text = file.text();
         try {

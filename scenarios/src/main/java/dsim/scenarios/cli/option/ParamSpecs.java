@@ -11,17 +11,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Declares {@linkplain ParamOption parameters} to the parser of the command line. */
+/// Declares [parameters][ParamOption] to the parser of the command line.
 public final class ParamSpecs {
 
     private ParamSpecs() {}
 
-    /**
-     * The option or argument for the parser.
-     *
-     * @param aliases additional names of an option
-     * @param byDefault the default value to show in the help, if any
-     */
+    /// The option or argument for the parser.
+    ///
+    /// @param aliases additional names of an option
+    /// @param byDefault the default value to show in the help, if any
     static ArgSpec spec(ParamOption param, ImmutableList<String> aliases, Optional<String> byDefault) {
         String help = sentence(param.declaration().value()
                 + (param.hasManyChoices() ? ": " + String.join(", ", param.choices()) : "")
@@ -51,7 +49,7 @@ public final class ParamSpecs {
                 .build();
     }
 
-    /** Sets the name and the help of a command whose options are the components of a record. */
+    /// Sets the name and the help of a command whose options are the components of a record.
     public static void describe(CommandSpec command, String word, String summary) {
         command.name(word).mixinStandardHelpOptions(true);
         command.usageMessage()
@@ -60,14 +58,12 @@ public final class ParamSpecs {
                 .sortOptions(false);
     }
 
-    /** A description as a sentence for the help of a command. */
+    /// A description as a sentence for the help of a command.
     public static String sentence(String doc) {
         return (Ascii.toUpperCase(doc.charAt(0)) + doc.substring(1) + ".").replace("%", "%%");
     }
 
-    /**
-     * Whether a user's study or algorithm has a parameter of this name. A newer option of dsim must leave it the name.
-     */
+    /// Whether a user's study or algorithm has a parameter of this name. A newer option of dsim must leave it the name.
     public static boolean isTaken(String name, CommandSpec command, Console console, List<String> words) {
         boolean isParameter = command.findOption("--set") != null // the command can change a scenario
                 && words.stream().anyMatch(word -> word.startsWith("--" + name)) // loading all algorithms takes time

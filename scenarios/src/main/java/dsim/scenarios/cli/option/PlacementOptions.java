@@ -17,13 +17,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/**
- * The options that spread a live run over several processes. They give way to an algorithm's parameters with the same
- * names.
- *
- * <p>For example, if an algorithm has a parameter {@code only}, {@code --only} sets that parameter, unless the user
- * also gives {@code --addresses}.
- */
+/// The options that spread a live run over several processes. They give way to an algorithm's parameters with the same
+/// names.
+///
+/// For example, if an algorithm has a parameter `only`, `--only` sets that parameter, unless the user also gives
+/// `--addresses`.
 public final class PlacementOptions {
 
     private static final String ONLY = "--only";
@@ -48,9 +46,8 @@ public final class PlacementOptions {
         return KEY.equals(option.descriptionKey());
     }
 
-    /**
-     * Whether the user asks for several processes, because a given option is no parameter of the scenario's algorithms.
-     */
+    /// Whether the user asks for several processes, because a given option is no parameter of the scenario's
+    /// algorithms.
     public boolean applyTo(Scenario scenario) {
         List<String> parameters = scenario.algorithms().stream()
                 .flatMap(algorithm -> ParamOption.of(algorithm.config()).stream())
@@ -59,11 +56,9 @@ public final class PlacementOptions {
         return (only != null && !parameters.contains(ONLY)) || (addresses != null && !parameters.contains(ADDRESSES));
     }
 
-    /**
-     * The plan of this process.
-     *
-     * @throws UsageException if an option is missing or invalid, or the file is invalid
-     */
+    /// The plan of this process.
+    ///
+    /// @throws UsageException if an option is missing or invalid, or the file is invalid
     public LivePlan place(LivePlan plan, Scenario scenario, Console console) {
         List<String> names = Splitter.on(',').trimResults().omitEmptyStrings().splitToList(Strings.nullToEmpty(only));
         if (names.isEmpty()) {

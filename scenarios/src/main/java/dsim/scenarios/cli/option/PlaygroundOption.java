@@ -13,7 +13,7 @@ import dsim.scenarios.show.playground.PlaygroundPage;
 import dsim.scenarios.workspace.UsageException;
 import picocli.CommandLine.Option;
 
-/** The option for HTML reports that can run their scenario again. */
+/// The option for HTML reports that can run their scenario again.
 public final class PlaygroundOption {
 
     @Option(
@@ -26,12 +26,10 @@ public final class PlaygroundOption {
         return isLive;
     }
 
-    /**
-     * The program of the report; none if the option is not given.
-     *
-     * @param changes the changes of the scenario. Runs in the browser must not bring back an outdated question
-     * @throws UsageException if this build has no simulator for browsers, or none with the algorithms of the scenario
-     */
+    /// The program of the report; none if the option is not given.
+    ///
+    /// @param changes the changes of the scenario. Runs in the browser must not bring back an outdated question
+    /// @throws UsageException if this build has no simulator for browsers, or none with the algorithms of the scenario
     public PageProgram program(Console console, ParseResult scenario, Changes changes) {
         if (!isLive) {
             return PageProgram.NONE;
@@ -42,11 +40,9 @@ public final class PlaygroundOption {
                 .program(ImmutableMap.of(scenario.orThrow().name(), draft.text()), ImmutableMap.of());
     }
 
-    /**
-     * Checks that a program for a scenario can be made, if the option is given.
-     *
-     * @throws UsageException as {@link #program}
-     */
+    /// Checks that a program for a scenario can be made, if the option is given.
+    ///
+    /// @throws UsageException as [#program]
     public void check(Console console, ParseResult scenario) {
         if (isLive) {
             page(console, scenario);
@@ -71,16 +67,14 @@ public final class PlaygroundOption {
                                 + ": see the README of the project that 'dsim new algorithm' creates"));
     }
 
-    /** The text that the page shows: compact, and valid in a file with any name. */
+    /// The text that the page shows: compact, and valid in a file with any name.
     public static String text(ParseResult scenario) {
         return scenario.draft().orElseThrow().with("scenario", "").text();
     }
 
-    /**
-     * The page for most algorithms.
-     *
-     * @throws UsageException if this build has no simulator for browsers
-     */
+    /// The page for most algorithms.
+    ///
+    /// @throws UsageException if this build has no simulator for browsers
     public static PlaygroundPage largest(Console console) {
         return PlaygroundPage.largest(console.algorithms())
                 .orElseThrow(() -> new UsageException(

@@ -9,20 +9,18 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/**
- * The options that every command has for the form of its text. A command that an algorithm declares may have an option
- * of its own with one of these names; that option is left to it.
- */
+/// The options that every command has for the form of its text. A command that an algorithm declares may have an option
+/// of its own with one of these names; that option is left to it.
 public record ScreenOptions(Screen screen, IExecutionStrategy execution) implements IExecutionStrategy {
 
     private static final String DETAILS = "--details";
     private static final String BRIEF = "--brief";
     private static final String COLOR = "--color";
 
-    /** Marks the options of this class. */
+    /// Marks the options of this class.
     private static final String KEY = "screen";
 
-    /** Adds the options to all commands below one. They are applied to the screen before a command runs. */
+    /// Adds the options to all commands below one. They are applied to the screen before a command runs.
     public static void addTo(CommandLine line, Screen screen, IExecutionStrategy execution) {
         line.getSubcommands().values().forEach(ScreenOptions::addTo);
         line.setExecutionStrategy(new ScreenOptions(screen, execution));

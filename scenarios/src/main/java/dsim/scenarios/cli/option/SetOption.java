@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The option {@code --set}. */
+/// The option `--set`.
 public final class SetOption {
 
     @Option(
@@ -20,7 +20,7 @@ public final class SetOption {
         return ImmutableList.copyOf(values);
     }
 
-    /** The options as they were given. */
+    /// The options as they were given.
     public Stream<String> arguments() {
         return values.stream().flatMap(each -> Stream.of("--set", each));
     }

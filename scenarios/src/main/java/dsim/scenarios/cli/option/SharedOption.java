@@ -5,10 +5,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
-/**
- * An option with one value that several commands have, as a mixin. Each command gives it a help text with its own
- * default.
- */
+/// An option with one value that several commands have, as a mixin. Each command gives it a help text with its own
+/// default.
 public final class SharedOption {
 
     private final OptionSpec option;
@@ -29,7 +27,7 @@ public final class SharedOption {
         return new SharedOption("--seeds", "A..B", help);
     }
 
-    /** A limit of real time. */
+    /// A limit of real time.
     public static SharedOption time(String help) {
         return new SharedOption("--for", "TIME", help);
     }
@@ -39,7 +37,7 @@ public final class SharedOption {
         mixin.addOption(option);
     }
 
-    /** The value as it was written; empty if the option is not given. */
+    /// The value as it was written; empty if the option is not given.
     public Optional<String> text() {
         return Optional.ofNullable(option.getValue());
     }

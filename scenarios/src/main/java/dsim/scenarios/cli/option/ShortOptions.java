@@ -12,10 +12,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
-/** A mixin that gives a command one option for each {@link ShortOption}. */
+/// A mixin that gives a command one option for each [ShortOption].
 final class ShortOptions {
 
-    /** Tells these options from a command's own options of the same name. */
+    /// Tells these options from a command's own options of the same name.
     private static final String KEY = "short";
 
     @Spec
@@ -30,7 +30,7 @@ final class ShortOptions {
         }
     }
 
-    /** The uses of the options in the order of the command line, which is also the order of faults at the same time. */
+    /// The uses of the options in the order of the command line, which is also the order of faults at the same time.
     static List<Edit.Given> givenTo(CommandLine command) {
         Map<String, Iterator<String>> values = new HashMap<>();
         List<Edit.Given> given = new ArrayList<>();

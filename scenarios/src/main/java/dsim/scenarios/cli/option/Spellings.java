@@ -13,18 +13,14 @@ import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/**
- * Prepares the arguments for the parser, so that a word of one command also works in the others. A command's own
- * options always win.
- */
+/// Prepares the arguments for the parser, so that a word of one command also works in the others. A command's own
+/// options always win.
 public final class Spellings {
 
-    /** An option that stands for another option, in the commands that have a third option. */
+    /// An option that stands for another option, in the commands that have a third option.
     private record Alias(String word, String meaning, String inCommandsWith) {}
 
-    /**
-     * In a search, {@code --for} limits the search and not its runs, so only live commands take {@code --until} for it.
-     */
+    /// In a search, `--for` limits the search and not its runs, so only live commands take `--until` for it.
     private static final ImmutableList<Alias> ALIASES = ImmutableList.of(
             new Alias("--nodes", "--sizes", "--sizes"),
             new Alias("--for", "--until", "--until"),
@@ -33,10 +29,8 @@ public final class Spellings {
 
     private Spellings() {}
 
-    /**
-     * Returns the arguments without aliases. If the command changes a scenario, this declares its unknown options as
-     * possible parameters.
-     */
+    /// Returns the arguments without aliases. If the command changes a scenario, this declares its unknown options as
+    /// possible parameters.
     public static ImmutableList<String> prepare(Console console, CommandLine root, List<String> arguments) {
         List<String> words = new ArrayList<>(arguments);
         CommandSpec command = root.getCommandSpec();
@@ -81,7 +75,7 @@ public final class Spellings {
         return ImmutableList.copyOf(words);
     }
 
-    /** Turns {@code localhost 23600}, as the programs of a course take it, into {@code localhost:23600}. */
+    /// Turns `localhost 23600`, as the programs of a course take it, into `localhost:23600`.
     private static void joinHostAndPort(List<String> words, int at) {
         String host = words.get(at);
         boolean isIpv6 = host.contains(":") && InetAddresses.isInetAddress(host);
@@ -99,7 +93,7 @@ public final class Spellings {
                         argument.index().contains(0) && argument.paramLabel().contains("HOST"));
     }
 
-    /** Removes the first use of an option with a suitable value from a command line, and returns that value. */
+    /// Removes the first use of an option with a suitable value from a command line, and returns that value.
     static Optional<String> take(List<String> words, String option, Predicate<String> isSuitable) {
         for (int i = 0; i < words.size(); i++) {
             boolean isAttached = words.get(i).startsWith(option + "=");
@@ -114,7 +108,7 @@ public final class Spellings {
         return Optional.empty();
     }
 
-    /** The option in a word such as {@code --loss=5%}. */
+    /// The option in a word such as `--loss=5%`.
     static String nameOf(String word) {
         return word.split("=", 2)[0];
     }
@@ -123,7 +117,7 @@ public final class Spellings {
         return command.optionsMap().containsKey(option);
     }
 
-    /** The option of a command for which a word stands. */
+    /// The option of a command for which a word stands.
     static String meaning(CommandSpec command, String name) {
         return ALIASES.stream()
                 .filter(alias -> alias.word().equals(name)
@@ -135,10 +129,8 @@ public final class Spellings {
                 .orElse(name);
     }
 
-    /**
-     * Whether the word after an unknown option is the scenario, as in {@code run --validates bitcoin-lab}, and not the
-     * option's value.
-     */
+    /// Whether the word after an unknown option is the scenario, as in `run --validates bitcoin-lab`, and not the
+    /// option's value.
     private static boolean isOnlyScenario(Console console, CommandSpec command, List<String> words, int at) {
         String word = words.get(at);
         boolean isLast = at == words.size() - 1;

@@ -11,29 +11,25 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/**
- * The subcommands of a command, in the order of its help. Created on demand, since creating all of them takes longer
- * than a small run: if the arguments name a subcommand, only that one is created; help and error messages need all, but
- * without subcommands of their own.
- */
+/// The subcommands of a command, in the order of its help. Created on demand, since creating all of them takes longer
+/// than a small run: if the arguments name a subcommand, only that one is created; help and error messages need all,
+/// but without subcommands of their own.
 public final class Subcommands {
 
-    /** Instead of the arguments: all subcommands, with all that are below them. */
+    /// Instead of the arguments: all subcommands, with all that are below them.
     public static final ImmutableList<String> ALL = ImmutableList.of("--all");
 
     private final Map<String, Function<ImmutableList<String>, Object>> makers = new LinkedHashMap<>();
 
-    /** Adds a subcommand without subcommands of its own. */
+    /// Adds a subcommand without subcommands of its own.
     public Subcommands with(String name, Supplier<Object> maker) {
         return with(name, _ -> maker.get());
     }
 
-    /**
-     * Adds a subcommand with subcommands of its own.
-     *
-     * @param maker creates it from the arguments after its name
-     * @throws UsageException if the name is already in use, because two algorithms declare it
-     */
+    /// Adds a subcommand with subcommands of its own.
+    ///
+    /// @param maker creates it from the arguments after its name
+    /// @throws UsageException if the name is already in use, because two algorithms declare it
     public Subcommands with(String name, Function<ImmutableList<String>, Object> maker) {
         if (makers.putIfAbsent(name, maker) != null) {
             throw new UsageException("two commands have the name '" + name + "'");
@@ -41,21 +37,19 @@ public final class Subcommands {
         return this;
     }
 
-    /** The names of the subcommands, separated by commas. */
+    /// The names of the subcommands, separated by commas.
     public String names() {
         return String.join(", ", makers.keySet());
     }
 
-    /** Whether the arguments name one of these subcommands, or need none. */
+    /// Whether the arguments name one of these subcommands, or need none.
     public boolean areEnoughFor(ImmutableList<String> words) {
         return words.isEmpty() || makers.containsKey(words.getFirst());
     }
 
-    /**
-     * The parent command with the subcommands that the arguments need.
-     *
-     * @param words the arguments after the name of the parent command; if there are none, it needs no subcommands
-     */
+    /// The parent command with the subcommands that the arguments need.
+    ///
+    /// @param words the arguments after the name of the parent command; if there are none, it needs no subcommands
     public CommandLine below(Object above, ImmutableList<String> words) {
         CommandLine line = new CommandLine(above);
         if (words.isEmpty()) {
@@ -72,12 +66,10 @@ public final class Subcommands {
         return line;
     }
 
-    /**
-     * A command that does nothing without a subcommand.
-     *
-     * @param words the arguments after its name
-     * @param question the error if no subcommand is named
-     */
+    /// A command that does nothing without a subcommand.
+    ///
+    /// @param words the arguments after its name
+    /// @param question the error if no subcommand is named
     public CommandLine group(
             ImmutableList<String> words,
             String description,

@@ -9,21 +9,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * The open journal of a scenario's sweeps.
- *
- * @param path as shown to the user
- */
+/// The open journal of a scenario's sweeps.
+///
+/// @param path as shown to the user
 public record JournalPlace(Path path, Journal journal) {
 
     private static final Path JOURNALS = Path.of("dsim-sweeps");
 
-    /**
-     * Opens {@code SCENARIO.jsonl}. If another build wrote that file, says so and opens {@code SCENARIO.BUILD.jsonl}.
-     *
-     * @param anew whether to discard the runs of this build
-     * @throws UsageException if the journal is in use or cannot be opened
-     */
+    /// Opens `SCENARIO.jsonl`. If another build wrote that file, says so and opens `SCENARIO.BUILD.jsonl`.
+    ///
+    /// @param anew whether to discard the runs of this build
+    /// @throws UsageException if the journal is in use or cannot be opened
     public static JournalPlace open(Console console, String scenario, boolean anew) {
         Build build = console.build();
         String own = scenario + "." + build.fingerprint();

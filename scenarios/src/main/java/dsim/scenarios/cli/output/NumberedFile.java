@@ -12,16 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * A scenario file that a search names itself: the first of {@code NAME.yaml}, {@code NAME-2.yaml}, ... that is free or
- * already contains the same scenario. It replaces no other file, even if several searches run in one directory at once.
- *
- * <p>A search goes on if the file cannot be written. {@link #report} throws the error, so call it after printing the
- * result.
- */
+/// A scenario file that a search names itself: the first of `NAME.yaml`, `NAME-2.yaml`, ... that is free or already
+/// contains the same scenario. It replaces no other file, even if several searches run in one directory at once.
+///
+/// A search goes on if the file cannot be written. [#report] throws the error, so call it after printing the result.
 public final class NumberedFile {
 
-    /** Keeps other searches from taking a file for their own result while it may still change. */
+    /// Keeps other searches from taking a file for their own result while it may still change.
     private static final String UNFINISHED = "# The search that writes this file has not finished.\n";
 
     private final Console console;
@@ -31,7 +28,7 @@ public final class NumberedFile {
     private boolean isNew = true;
     private Optional<IOException> error = Optional.empty();
 
-    /** Reserves a free name. The stem is the name without {@code .yaml}. */
+    /// Reserves a free name. The stem is the name without `.yaml`.
     public NumberedFile(Console console, String stem) {
         this.console = console;
         this.firstStem = stem;
@@ -47,12 +44,12 @@ public final class NumberedFile {
         }
     }
 
-    /** Saves the best scenario so far, in case the process is killed. */
+    /// Saves the best scenario so far, in case the process is killed.
     public void update(String scenario) {
         store(UNFINISHED + scenario);
     }
 
-    /** Saves the final scenario. The name changes if an earlier file has the same content. */
+    /// Saves the final scenario. The name changes if an earlier file has the same content.
     public void finish(String scenario) {
         for (int earlier = 1; earlier < number; earlier++) {
             if (contains(path(earlier), scenario)) {
@@ -106,16 +103,14 @@ public final class NumberedFile {
         }
     }
 
-    /** Whether the latest scenario is on the disk. */
+    /// Whether the latest scenario is on the disk.
     public boolean isWritten() {
         return error.isEmpty();
     }
 
-    /**
-     * Tells the user about the finished file.
-     *
-     * @throws UsageException if it could not be written
-     */
+    /// Tells the user about the finished file.
+    ///
+    /// @throws UsageException if it could not be written
     public void report() {
         if (error.isPresent()) {
             throw new UsageException("'" + this + "' could not be written: " + IoErrors.of(error.get()));
@@ -123,7 +118,7 @@ public final class NumberedFile {
         console.report(this + (isNew ? " written" : " is unchanged"));
     }
 
-    /** The name without {@code .yaml}, for the files that belong to this one. */
+    /// The name without `.yaml`, for the files that belong to this one.
     public String stem() {
         return stem(number);
     }

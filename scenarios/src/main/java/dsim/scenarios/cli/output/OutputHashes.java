@@ -13,23 +13,21 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * Remembers which content dsim has written to which path, so that an output that nobody has edited can be replaced
- * without a copy.
- *
- * <p>Each output appends one line to a list, so parallel commands need no lock. A full list replaces the list before
- * it. A hash that has been forgotten, or could not be stored, costs only a needless copy.
- */
+/// Remembers which content dsim has written to which path, so that an output that nobody has edited can be replaced
+/// without a copy.
+///
+/// Each output appends one line to a list, so parallel commands need no lock. A full list replaces the list before it.
+/// A hash that has been forgotten, or could not be stored, costs only a needless copy.
 final class OutputHashes {
 
-    /** The size of a full list, which has about 16,000 lines. */
+    /// The size of a full list, which has about 16,000 lines.
     private static final long LIST_BYTES = 1 << 20;
 
     private final Path newer;
     private final Path older;
     private final long listBytes;
 
-    /** The hashes that this object was given. They count even if the lists cannot be written. */
+    /// The hashes that this object was given. They count even if the lists cannot be written.
     private final Set<String> added = new HashSet<>();
 
     OutputHashes(Path folder, long listBytes) {
@@ -42,7 +40,7 @@ final class OutputHashes {
         return new OutputHashes(UserCache.entry("outputs"), LIST_BYTES);
     }
 
-    /** Remembers the content that is about to be written to a real path. */
+    /// Remembers the content that is about to be written to a real path.
     void add(Path file, ByteSource content) {
         try {
             String hash = hash(file, content);
@@ -57,7 +55,7 @@ final class OutputHashes {
         }
     }
 
-    /** Whether dsim is known to have written the present content of the file at a real path. */
+    /// Whether dsim is known to have written the present content of the file at a real path.
     boolean contain(Path file) throws IOException {
         String hash = hash(file, MoreFiles.asByteSource(file));
         return added.contains(hash) || isListed(hash, newer) || isListed(hash, older);

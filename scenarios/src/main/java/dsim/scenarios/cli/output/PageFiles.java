@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * An HTML report with its data in files beside it. The user has not named these, so they replace only what dsim wrote:
- * the page lists their hashes, by which the next page recognizes them.
- */
+/// An HTML report with its data in files beside it. The user has not named these, so they replace only what dsim wrote:
+/// the page lists their hashes, by which the next page recognizes them.
 public record PageFiles(Console console, ResultFile page, Function<Document, String> printer, boolean hasCsv) {
 
     public void write(Document report) {
@@ -53,7 +51,7 @@ public record PageFiles(Console console, ResultFile page, Function<Document, Str
         }
     }
 
-    /** The first file beside the page that is free, or belongs to the page. */
+    /// The first file beside the page that is free, or belongs to the page.
     private ResultFile beside(String ending, ByteSource bytes, String pageBefore) {
         ResultFile file = page.withEnding(ending);
         for (int number = 2;

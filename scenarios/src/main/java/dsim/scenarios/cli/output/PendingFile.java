@@ -11,17 +11,15 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.UUID;
 
-/**
- * The next content of a file, which waits under a temporary name until it replaces the file atomically.
- *
- * @param target the real path of the file, which need not exist
- */
+/// The next content of a file, which waits under a temporary name until it replaces the file atomically.
+///
+/// @param target the real path of the file, which need not exist
 record PendingFile(Path target, Path temporary) {
 
-    /** The limit of Linux. */
+    /// The limit of Linux.
     private static final int LINKS_MAX = 40;
 
-    /** Follows symbolic links, also to a file that is still missing. */
+    /// Follows symbolic links, also to a file that is still missing.
     static PendingFile of(Path file) throws IOException {
         Path end = file.toAbsolutePath();
         for (int links = 0; Files.isSymbolicLink(end); links++) {
@@ -36,7 +34,7 @@ record PendingFile(Path target, Path temporary) {
                 folder.resolve(".dsim-" + UUID.randomUUID() + ".half"));
     }
 
-    /** Writes the temporary file. It gets the permissions of the target before it gets any content. */
+    /// Writes the temporary file. It gets the permissions of the target before it gets any content.
     void write(ByteSource content) throws IOException {
         try (OutputStream out = Files.newOutputStream(temporary)) {
             PosixFileAttributeView access = Files.getFileAttributeView(temporary, PosixFileAttributeView.class);

@@ -11,11 +11,9 @@ import dsim.scenarios.storage.StoredRecord;
 import dsim.scenarios.workspace.BuildVersion;
 import java.util.Optional;
 
-/**
- * Builds the record of a simulated run, for {@code run}, {@code hunt} and {@code explore}.
- *
- * @param reading the valid scenario of the request
- */
+/// Builds the record of a simulated run, for `run`, `hunt` and `explore`.
+///
+/// @param reading the valid scenario of the request
 public record RecordBuilder(Console console, Request request, ParseResult reading) {
 
     public RunPlan plan() {
@@ -23,7 +21,7 @@ public record RecordBuilder(Console console, Request request, ParseResult readin
         return new RunPlan(reading.orThrow().name(), BuildVersion.number(), definition, request.end());
     }
 
-    /** The content of the record's file. */
+    /// The content of the record's file.
     String text(RunResult result, long wallMillis) {
         EditHistory history = new EditHistory(
                 request.allEdits(),
@@ -34,7 +32,7 @@ public record RecordBuilder(Console console, Request request, ParseResult readin
                 console.build(), run, request.changes(), history, reading.setAside(), result, wallMillis);
     }
 
-    /** The record for the run's page. It lacks the real time, so that the same run gives the same page. */
+    /// The record for the run's page. It lacks the real time, so that the same run gives the same page.
     public EmbeddedRecord forPage(RunResult result) {
         return EmbeddedRecord.of(text(result, 0), reading.orThrow(), request.original());
     }

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** The content of an output, which is printed in pieces. A large content waits in a temporary file. */
+/// The content of an output, which is printed in pieces. A large content waits in a temporary file.
 final class SpooledText implements Consumer<String>, AutoCloseable {
 
     private static final int MEMORY_BYTES = 8 << 20;

@@ -12,10 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * Holds the narration of a replay back, because the first line of the output is known only when the replay has ended. A
- * narration can be larger than the memory, so it waits in a temporary file.
- */
+/// Holds the narration of a replay back, because the first line of the output is known only when the replay has ended.
+/// A narration can be larger than the memory, so it waits in a temporary file.
 final class HeldNarration implements Closeable {
 
     private final Console console;
@@ -27,7 +25,7 @@ final class HeldNarration implements Closeable {
         this.console = console;
     }
 
-    /** Returns the listener that narrates the run. Call this at most once. */
+    /// Returns the listener that narrates the run. Call this at most once.
     Narration begin(Scenario scenario) throws IOException {
         Path file = Files.createTempFile("dsim-narration", ".txt");
         PrintWriter writer = new PrintWriter(file.toFile(), StandardCharsets.UTF_8);
@@ -36,7 +34,7 @@ final class HeldNarration implements Closeable {
         return narration;
     }
 
-    /** Prints the sentences and an empty line, if the narration was begun. */
+    /// Prints the sentences and an empty line, if the narration was begun.
     void print() throws IOException {
         if (spool.isEmpty()) {
             return;

@@ -3,7 +3,7 @@ package dsim.scenarios.cli.replay;
 import dsim.scenarios.replay.Consent;
 import picocli.CommandLine.Option;
 
-/** The option without which a record starts no program. */
+/// The option without which a record starts no program.
 public final class ProgramConsent {
 
     @Option(

@@ -40,10 +40,8 @@ import java.util.MissingResourceException;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * Shows one replay on the console: its progress, its narration and its report. The methods that replay return the exit
- * code.
- */
+/// Shows one replay on the console: its progress, its narration and its report. The methods that replay return the exit
+/// code.
 public final class ReplaySession implements Closeable {
 
     private final Console console;
@@ -63,20 +61,20 @@ public final class ReplaySession implements Closeable {
         this.watchers = new RunWatchers(console, files, story, scenario, isLive);
     }
 
-    /** Lets a debugger attach to a program of the run. */
+    /// Lets a debugger attach to a program of the run.
     public ReplaySession with(DebugOption debug) {
         watchers.debug(debug);
         return this;
     }
 
-    /** Shows a record at an instant. If the replay differs, this method prints and returns nothing. */
+    /// Shows a record at an instant. If the replay differs, this method prints and returns nothing.
     public OptionalInt stopAt(long nanos, RecordedRun run) throws IOException {
         MomentReplay moment = new MomentReplay(scenario, false, nanos);
         narrateUntil(RunText.lastInstantOf(nanos));
         return show(moment, moment.replay(run, watchers.hasPage(), watchers.newRun()));
     }
 
-    /** Like {@link #stopAt(long, RecordedRun)}, for a live run. */
+    /// Like [#stopAt(long, RecordedRun)], for a live run.
     public OptionalInt stopAt(long nanos, RecordingFile file) throws IOException, BrokenRecordException {
         MomentReplay moment = new MomentReplay(scenario, true, nanos);
         narrateUntil(RunText.lastInstantOf(nanos));
@@ -120,7 +118,7 @@ public final class ReplaySession implements Closeable {
         return differs ? ExitCode.DIVERGED : ExitCode.OK;
     }
 
-    /** The full report begins with the events, as the live command has printed them. */
+    /// The full report begins with the events, as the live command has printed them.
     public int replay(Path given, RecordingFile file) throws IOException, BrokenRecordException {
         LiveRunReplay replay = new LiveRunReplay(file, console.clock()::read);
         boolean narrates = story.isAsked() || (!console.screen().isBrief() && !files.isJson());
@@ -167,7 +165,7 @@ public final class ReplaySession implements Closeable {
         return ExitCode.OK;
     }
 
-    /** If the algorithm lacks data for the replay, the user still gets the stored results. */
+    /// If the algorithm lacks data for the replay, the user still gets the stored results.
     private Verification verify(RecordedRun run) throws IOException, BrokenRecordException {
         try {
             Verification verification = Verification.of(
@@ -212,7 +210,7 @@ public final class ReplaySession implements Closeable {
         }
     }
 
-    /** Clears the progress. An interrupted replay gets no report. */
+    /// Clears the progress. An interrupted replay gets no report.
     private void endRun() {
         watchers.endProgress();
         if (watchers.interruption().isWanted()) {

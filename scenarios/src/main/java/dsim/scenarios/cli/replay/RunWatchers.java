@@ -23,10 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The listeners that {@code run} and {@code replay} attach to a run: the handler of Ctrl-C, the line of progress, and
- * the recorders for the requested charts and page. After Ctrl-C, closing the watchers lets the process exit.
- */
+/// The listeners that `run` and `replay` attach to a run: the handler of Ctrl-C, the line of progress, and the
+/// recorders for the requested charts and page. After Ctrl-C, closing the watchers lets the process exit.
 public final class RunWatchers implements AutoCloseable {
 
     private final Console console;
@@ -39,11 +37,9 @@ public final class RunWatchers implements AutoCloseable {
     private final List<TraceSink> listeners = new ArrayList<>();
     private Optional<Debugger> debugger = Optional.empty();
 
-    /**
-     * Creates the watchers that the options ask for.
-     *
-     * @param isLive whether the events are the recorded events of a live run
-     */
+    /// Creates the watchers that the options ask for.
+    ///
+    /// @param isLive whether the events are the recorded events of a live run
     public RunWatchers(
             Console console, ReportOptions files, NarrationOptions story, Scenario scenario, boolean isLive) {
         this.console = console;
@@ -58,17 +54,17 @@ public final class RunWatchers implements AutoCloseable {
         }
     }
 
-    /** Adds a listener, such as a narration or a log. */
+    /// Adds a listener, such as a narration or a log.
     public void add(TraceSink listener) {
         listeners.add(listener);
     }
 
-    /** Lets a debugger attach to a program of the run, if the option is given. */
+    /// Lets a debugger attach to a program of the run, if the option is given.
     public void debug(DebugOption option) {
         debugger = option.open(console, scenario, interruption);
     }
 
-    /** Returns all listeners. The handler of Ctrl-C comes after the logs, so that they contain the last event. */
+    /// Returns all listeners. The handler of Ctrl-C comes after the logs, so that they contain the last event.
     List<TraceSink> listeners() {
         List<TraceSink> all = Lists.newArrayList(listeners);
         all.add(interruption);
@@ -76,24 +72,22 @@ public final class RunWatchers implements AutoCloseable {
         return all;
     }
 
-    /** Prepares a simulation of the scenario with all watchers. It blames no fault for a failure. */
+    /// Prepares a simulation of the scenario with all watchers. It blames no fault for a failure.
     public SimulatedRun newRun() {
         SimulatedRun run = new SimulatedRun(scenario, listeners().toArray(TraceSink[]::new));
         debugger.ifPresent(run::debugWith);
         return run.findCausesWith((_, _) -> Optional.empty());
     }
 
-    /**
-     * Like {@link #newRun}, for a run that also searches for the causes of a failure.
-     *
-     * @param reading the whole scenario, which {@code plan} may cut short
-     */
+    /// Like [#newRun], for a run that also searches for the causes of a failure.
+    ///
+    /// @param reading the whole scenario, which `plan` may cut short
     public SimulatedRun newInvestigatedRun(RunPlan plan, ParseResult reading) {
         Optional<Scenario> whole = plan.until().map(_ -> reading.orThrow());
         return newRun().findCausesWith(new Investigation(console.algorithms(), whole));
     }
 
-    /** Clears the line of progress. Call this before you print. */
+    /// Clears the line of progress. Call this before you print.
     public void endProgress() {
         progress.close();
     }
@@ -110,12 +104,12 @@ public final class RunWatchers implements AutoCloseable {
         return page.isPresent();
     }
 
-    /** Returns the player of the page, with the messages that were recorded; empty if no page is requested. */
+    /// Returns the player of the page, with the messages that were recorded; empty if no page is requested.
     Optional<SpaceTime> player(RunResult run) {
         return page.map(recorded -> story.selectIn(recorded.diagram(run), scenario));
     }
 
-    /** Like {@link #player}, but repeats a very long simulation, to record the time around its failure in full. */
+    /// Like [#player], but repeats a very long simulation, to record the time around its failure in full.
     public Optional<SpaceTime> detailedPlayer(RunResult run) {
         return page.map(recorded -> story.selectIn(recorded.diagram(run, this::repeat), scenario));
     }

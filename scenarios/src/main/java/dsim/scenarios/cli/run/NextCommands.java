@@ -19,14 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Chooses the commands that the report of {@code run} suggests. */
+/// Chooses the commands that the report of `run` suggests.
 record NextCommands(Console console, RunArguments arguments) {
 
-    /**
-     * Returns the commands, the most useful one first.
-     *
-     * @param record the directory of the run's record, if it was saved
-     */
+    /// Returns the commands, the most useful one first.
+    ///
+    /// @param record the directory of the run's record, if it was saved
     List<Command> after(RunResult result, Optional<String> record) {
         List<Command> commands = new ArrayList<>();
         EventLimit.remedy(result)
@@ -41,10 +39,8 @@ record NextCommands(Console console, RunArguments arguments) {
         return commands;
     }
 
-    /**
-     * Returns the next step in an unchanged lab, where a replay would only repeat the answer. Scripts, and users who
-     * have named the record, still get the replay.
-     */
+    /// Returns the next step in an unchanged lab, where a replay would only repeat the answer. Scripts, and users who
+    /// have named the record, still get the replay.
     private Optional<ImmutableList<String>> nextInLab(RunResult result) {
         Request request = arguments.request();
         boolean isPlain = request.source() instanceof RunSource.Shipped
@@ -64,7 +60,7 @@ record NextCommands(Console console, RunArguments arguments) {
                 lab.offersPage() ? arguments.again("--html", lab.name() + ".html") : arguments.again("--narrate"));
     }
 
-    /** Returns the words of this run with {@code override}, which replaces an earlier override of the same path. */
+    /// Returns the words of this run with `override`, which replaces an earlier override of the same path.
     private ImmutableList<String> withOverride(String override) {
         String prefix = override.substring(0, override.indexOf('=') + 1);
         List<String> words = Lists.transform(arguments.again(), word -> word.startsWith(prefix) ? override : word);

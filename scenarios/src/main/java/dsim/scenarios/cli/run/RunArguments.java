@@ -12,15 +12,13 @@ import dsim.scenarios.request.Request;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * The arguments of {@code run}, after they have been read and checked.
- *
- * @param request the scenario's source, with the user's changes
- * @param reading the compiled request, with its warnings
- * @param scenario the scenario to simulate, which ends at {@code --until}
- * @param consent whether the user allows the programs of a saved run to execute
- * @param out the directory for the record, if the user has named one
- */
+/// The arguments of `run`, after they have been read and checked.
+///
+/// @param request the scenario's source, with the user's changes
+/// @param reading the compiled request, with its warnings
+/// @param scenario the scenario to simulate, which ends at `--until`
+/// @param consent whether the user allows the programs of a saved run to execute
+/// @param out the directory for the record, if the user has named one
 record RunArguments(
         Request request,
         ParseResult reading,
@@ -32,7 +30,7 @@ record RunArguments(
         ReportOptions files,
         DebugOption debug) {
 
-    /** Whether standard output carries the log as JSON, so that the report must go to standard error. */
+    /// Whether standard output carries the log as JSON, so that the report must go to standard error.
     boolean printsJsonLog() {
         return printsJsonLog(log, out);
     }
@@ -41,7 +39,7 @@ record RunArguments(
         return log == LogFormat.JSON && out.isEmpty();
     }
 
-    /** Returns the words of the command that repeats this run, followed by {@code more}. */
+    /// Returns the words of the command that repeats this run, followed by `more`.
     ImmutableList<String> again(String... more) {
         return request.command(consent, more);
     }

@@ -24,10 +24,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code run}: runs a scenario once. This class reads the arguments. Then {@link RunSession} simulates the scenario and
- * saves the record, and {@link RunPresenter} prints the report.
- */
+/// `run`: runs a scenario once. This class reads the arguments. Then [RunSession] simulates the scenario and saves the
+/// record, and [RunPresenter] prints the report.
 @Command(
         name = "run",
         description = "Runs a scenario once, and reports its checks and costs.",
@@ -98,7 +96,7 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** Checks the options, and compiles the scenario with the user's changes. */
+    /// Checks the options, and compiles the scenario with the user's changes.
     private RunArguments read() {
         boolean printsEvents = story.isAsked() || log == LogFormat.COLUMNS || RunArguments.printsJsonLog(log, out);
         if (files.isJson() && printsEvents) {

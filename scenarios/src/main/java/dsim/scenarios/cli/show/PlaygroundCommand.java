@@ -25,7 +25,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code playground}: writes all shipped scenarios into a page that runs them. */
+/// `playground`: writes all shipped scenarios into a page that runs them.
 @Command(
         name = "playground",
         description = {
@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 public final class PlaygroundCommand implements Callable<Integer> {
 
-    /** A visitor's first click crashes the leader, so the page opens with an election that recovers. */
+    /// A visitor's first click crashes the leader, so the page opens with an election that recovers.
     private static final String FIRST = "gcd-birthday-election";
 
     private final Console console;
@@ -82,7 +82,7 @@ public final class PlaygroundCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** The labs come first, and the other scenarios follow below their algorithms. */
+    /// The labs come first, and the other scenarios follow below their algorithms.
     private static Map<String, Map<String, String>> menu(Map<String, ParseResult> scenarios) {
         Map<String, String> labs = new LinkedHashMap<>();
         Labs.ALL.forEach(lab -> labs.putAll(Maps.filterKeys(lab.menu(), scenarios::containsKey)));
@@ -97,10 +97,7 @@ public final class PlaygroundCommand implements Callable<Integer> {
         return menu;
     }
 
-    /**
-     * A scenario's name begins with its algorithm, or with a word for several related algorithms, such as
-     * {@code gossip}.
-     */
+    /// A scenario's name begins with its algorithm, or with a word for several related algorithms, such as `gossip`.
     private static String family(Scenario scenario) {
         return scenario.algorithms().stream()
                 .map(AlgorithmDefinition::name)

@@ -7,7 +7,7 @@ import java.math.MathContext;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Formats an expectation in one line, such as {@code eventually leader-agreed within 6s after crash}. */
+/// Formats an expectation in one line, such as `eventually leader-agreed within 6s after crash`.
 public final class ExpectationText {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
@@ -45,7 +45,7 @@ public final class ExpectationText {
         return text(new BigDecimal(bound, MathContext.DECIMAL64), unit);
     }
 
-    /** The value of a metric, written like the bounds that it is compared with. */
+    /// The value of a metric, written like the bounds that it is compared with.
     public static String observed(double value, MetricDefinition.Unit unit) {
         return text(new BigDecimal(value, OBSERVED), unit);
     }

@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The type of an entry of {@code measure}: a metric, a {@link RunTotal}, or {@code METRIC.PART}. Only a run shows which
- * parts a metric has.
- */
+/// The type of an entry of `measure`: a metric, a [RunTotal], or `METRIC.PART`. Only a run shows which parts a metric
+/// has.
 final class MeasureType extends ValueType<MetricDefinition> {
 
     private static final ImmutableMap<String, MetricDefinition> TOTALS = Maps.uniqueIndex(

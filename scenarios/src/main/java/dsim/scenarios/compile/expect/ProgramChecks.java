@@ -32,10 +32,8 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The checks that scenarios have because of their programs: {@code {prints: TEXT}}, {@code {checker: FILE}}, and
- * {@code no-exception} by default.
- */
+/// The checks that scenarios have because of their programs: `{prints: TEXT}`, `{checker: FILE}`, and `no-exception` by
+/// default.
 public final class ProgramChecks {
 
     private static final Parameter<Optional<LinePattern>> PRINTS = Parameter.of(
@@ -135,12 +133,12 @@ public final class ProgramChecks {
                         ProgramAlgorithm.ALGORITHM, new Checker<ProgramSettings>(folder, file, texts).definition()));
     }
 
-    /** Returns a check that counts only the lines after an event; empty if the check is not about lines. */
+    /// Returns a check that counts only the lines after an event; empty if the check is not about lines.
     static Optional<Check<?>> since(Trigger event, Check<?> check) {
         return CheckKind.of(check).forLinesSince(event).map(since -> new Check<>(ProgramAlgorithm.ALGORITHM, since));
     }
 
-    /** The expectations of a scenario with these groups. */
+    /// The expectations of a scenario with these groups.
     public static ImmutableList<ExpectationSpec> complete(
             ImmutableList<ExpectationSpec> written, ImmutableList<Group> groups) {
         if (groups.stream().map(Group::algorithm).noneMatch(ProgramFormat::isProgram)) {

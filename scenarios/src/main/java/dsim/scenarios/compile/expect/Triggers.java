@@ -11,12 +11,12 @@ import dsim.scenarios.program.CheckKind;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds out before a run whether the event after {@code after:} can happen. */
+/// Finds out before a run whether the event after `after:` can happen.
 public final class Triggers {
 
     private Triggers() {}
 
-    /** Whether a check waits for a printed line after an event that a planned fault causes. */
+    /// Whether a check waits for a printed line after an event that a planned fault causes.
     public static boolean awaitsLineAfterPlan(ExpectationSpec spec, FaultSchedule faults) {
         return spec instanceof ExpectationSpec.Eventually claim
                 && CheckKind.of(claim.check()).readsLines()
@@ -31,14 +31,14 @@ public final class Triggers {
                 || faults.entries().stream().anyMatch(entry -> mayCause(entry, word));
     }
 
-    /** The event after which a check sets its deadline, if no planned fault causes that event. */
+    /// The event after which a check sets its deadline, if no planned fault causes that event.
     public static Optional<Trigger> unplannedEvent(ExpectationSpec spec, FaultSchedule faults) {
         FaultSchedule planned =
                 new FaultSchedule(ImmutableList.copyOf(Iterables.filter(faults.entries(), fault -> !fault.isRandom())));
         return spec.trigger().filter(after -> !mayHappen(after.word(), planned));
     }
 
-    /** The times at which these faults start a deadline. */
+    /// The times at which these faults start a deadline.
     public static List<Long> timesOf(Trigger after, List<FaultPeriod> faults) {
         if (after.equals(Trigger.START_OF_RUN)) {
             return List.of(0L);
@@ -52,10 +52,8 @@ public final class Triggers {
                 .toList();
     }
 
-    /**
-     * The time at which the first deadline of a check would begin if there were no random faults. It is empty if there
-     * would be no deadline, or if the check may take the whole run anyway.
-     */
+    /// The time at which the first deadline of a check would begin if there were no random faults. It is empty if there
+    /// would be no deadline, or if the check may take the whole run anyway.
     public static Optional<Long> firstInPlan(ExpectationSpec spec, FaultSchedule faults) {
         if (!(spec instanceof ExpectationSpec.Eventually claim)
                 || (claim.after().equals(Trigger.START_OF_RUN) && claim.within().isEmpty())) {

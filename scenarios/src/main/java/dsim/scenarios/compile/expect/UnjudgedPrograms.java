@@ -8,15 +8,13 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import java.util.List;
 
-/**
- * Finds the nodes that checks cannot judge. The check of an algorithm reads what its actors report, and users' programs
- * report none of it.
- */
+/// Finds the nodes that checks cannot judge. The check of an algorithm reads what its actors report, and users'
+/// programs report none of it.
 public final class UnjudgedPrograms {
 
     private UnjudgedPrograms() {}
 
-    /** The names of the programs' nodes, by the name of each check that leaves them out. */
+    /// The names of the programs' nodes, by the name of each check that leaves them out.
     public static ImmutableSetMultimap<String, String> in(Scenario scenario) {
         List<Address> programs = scenario.nodes(Group::runsPrograms).toList();
         ImmutableSetMultimap.Builder<String, String> unjudged = ImmutableSetMultimap.builder();

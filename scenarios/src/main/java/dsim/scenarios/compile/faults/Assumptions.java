@@ -9,9 +9,7 @@ import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
 import java.util.List;
 
-/**
- * The faults that one group of a scenario tolerates. Programs declare nothing, so they count as tolerating all faults.
- */
+/// The faults that one group of a scenario tolerates. Programs declare nothing, so they count as tolerating all faults.
 public record Assumptions(Group group, Tolerance tolerance) {
 
     public static ImmutableList<Assumptions> of(List<Group> groups) {
@@ -27,7 +25,7 @@ public record Assumptions(Group group, Tolerance tolerance) {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Whether the group should pass all these checks in spite of a kind of fault. */
+    /// Whether the group should pass all these checks in spite of a kind of fault.
     public boolean tolerates(FaultKind kind, List<ExpectationSpec> claims) {
         return claims.isEmpty()
                 ? tolerance.kinds().contains(kind.toleratedAs())
@@ -38,9 +36,7 @@ public record Assumptions(Group group, Tolerance tolerance) {
                                 .contains(kind.toleratedAs()));
     }
 
-    /**
-     * Whether the group's algorithm offers the check of an expectation. A bound or a history may be about any group.
-     */
+    /// Whether the group's algorithm offers the check of an expectation. A bound or a history may be about any group.
     public boolean isJudgedBy(ExpectationSpec claim) {
         return claim.judgedCheck().stream()
                 .allMatch(judged -> group.algorithm().checks().stream()

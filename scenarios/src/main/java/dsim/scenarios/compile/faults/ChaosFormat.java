@@ -20,7 +20,7 @@ import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The format of {@code chaos:}. */
+/// The format of `chaos:`.
 public final class ChaosFormat extends ValueType<Chaos> {
 
     private static final int FAULTS_MAX = 1000;
@@ -79,7 +79,7 @@ public final class ChaosFormat extends ValueType<Chaos> {
         this.defaults = defaults;
     }
 
-    /** Reading writes the defaults into the tree, so it has to be known beforehand which defaults apply. */
+    /// Reading writes the defaults into the tree, so it has to be known beforehand which defaults apply.
     @Override
     public Optional<Chaos> read(Tree tree, Scope scope) {
         Optional<Optional<Boolean>> storm =

@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** The format of {@code faults:}. */
+/// The format of `faults:`.
 public final class FaultsFormat extends ValueType<FaultSchedule> {
 
     private static final Parameter<Double> P = Parameter.of("p", ValueTypes.RATIO, "share of the messages");
@@ -56,7 +56,7 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
     private static final Parameter<Duration> HELD_FOR =
             Parameter.of("by", DELAYS, "200ms", "the longest time for which a datagram is held back");
 
-    /** The keys of the fault types. The kinds that take a node down are listed together. */
+    /// The keys of the fault types. The kinds that take a node down are listed together.
     private static final ImmutableList<Parameter<Optional<Fault>>> WHAT = Stream.concat(
                     Stream.of(FaultKind.values()).filter(FaultKind::takesDown), Stream.of(FaultKind.values()))
             .distinct()
@@ -164,7 +164,7 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
         };
     }
 
-    /** The format of a fault of links. Its example continues with {@code exampleOfMore} after the nodes. */
+    /// The format of a fault of links. Its example continues with `exampleOfMore` after the nodes.
     private static ValueType<Fault> onLinks(
             String exampleOfMore, ImmutableList<Parameter<?>> more, BiFunction<Route<Target>, Values, Fault> maker) {
         Route.Keys<Target> route = new Route.Keys<>(TargetType.TARGET);
@@ -285,7 +285,7 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
         return fault.kind().takesDown() && mayMeet(fault.targets().getFirst(), nodes);
     }
 
-    /** Reports a missing fault, unless an unknown key has been reported that may be its misspelt name. */
+    /// Reports a missing fault, unless an unknown key has been reported that may be its misspelt name.
     private Optional<Entry> nothing(Tree.Mapping mapping, Scope scope) {
         ImmutableList<String> declared =
                 Parameters.of(AT, when, FOR).and(DETAILS).names();
@@ -330,7 +330,7 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
         }
     }
 
-    /** Reports a restart of nodes that cannot be down. */
+    /// Reports a restart of nodes that cannot be down.
     private static void refuseIdle(
             Fault.Restart restart, Entry entry, ImmutableList<Entry> all, Tree.Mapping mapping, Scope scope) {
         if (entry.mayBeIdle()) {

@@ -18,7 +18,7 @@ import dsim.scenarios.yaml.Tree;
 import dsim.trace.MessageIdentity;
 import java.util.Optional;
 
-/** The type of references to a single message, in the notation of reports: {@code p1->p3 Election#2}. */
+/// The type of references to a single message, in the notation of reports: `p1->p3 Election#2`.
 final class MessageType extends ValueType<MessageIdentity> {
 
     static final ValueType<MessageIdentity> MESSAGE = new MessageType();

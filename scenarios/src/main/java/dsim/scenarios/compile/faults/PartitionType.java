@@ -20,7 +20,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** The type of the fault {@code partition}: a mapping, or only the list of its blocks. */
+/// The type of the fault `partition`: a mapping, or only the list of its blocks.
 final class PartitionType extends ValueType<Fault> {
 
     private static final Parameter<Optional<Target>> OF =
@@ -38,7 +38,7 @@ final class PartitionType extends ValueType<Fault> {
         super(KEYS.name());
     }
 
-    /** The partition as a mapping. Events quote this form, so that both forms give the same run. */
+    /// The partition as a mapping. Events quote this form, so that both forms give the same run.
     static Tree longForm(Tree written) {
         if (!(written instanceof Tree.Listing)) {
             return written;

@@ -24,12 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Measured latencies in a table. Their unit stands in each cell or in the name of the column. Round trips, which the
- * name of the column shows, are halved.
- *
- * @param remark what was read, if the file has more than these values
- */
+/// Measured latencies in a table. Their unit stands in each cell or in the name of the column. Round trips, which the
+/// name of the column shows, are halved.
+///
+/// @param remark what was read, if the file has more than these values
 record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
 
     static final String HALVED = "halved, since a latency is one way";
@@ -40,12 +38,10 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
     private static final TableKind KIND =
             new TableKind(row -> row.has(cell -> Cells.isNumber(cell) || hasUnit(cell)), NAMES);
 
-    /**
-     * Reads a table.
-     *
-     * @param given the name or number of the column
-     * @throws TableException if a cell is not a duration, or several columns may be meant
-     */
+    /// Reads a table.
+    ///
+    /// @param given the name or number of the column
+    /// @throws TableException if a cell is not a duration, or several columns may be meant
     static LatencyTable parse(String text, Optional<String> given) {
         DelimitedTable table = DelimitedTable.read(text, KIND, new TableOptions(given.isPresent(), Optional.empty()));
         int column = given.map(table::column).orElseGet(() -> column(table));
@@ -117,7 +113,7 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
         return Cells.isNumber(Cells.amount(cell)) && unit(cell).matches("[num]?s|min|h|d");
     }
 
-    /** The unit of a cell as scenarios spell it. */
+    /// The unit of a cell as scenarios spell it.
     private static String unit(String cell) {
         String unit = Cells.unit(cell);
         return unit.chars().allMatch(Character::isLetter)
@@ -125,7 +121,7 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
                 : unit;
     }
 
-    /** Programs write more decimals than a nanosecond has; they are rounded. */
+    /// Programs write more decimals than a nanosecond has; they are rounded.
     private static Duration duration(int line, String cell, DecimalMark mark, String unit) {
         Optional<BigDecimal> amount =
                 mark.plain(Cells.amount(cell)).map(BigDecimal::new).filter(number -> number.signum() > 0);

@@ -10,16 +10,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads the saved output of {@code ping} and {@code ping6} on Linux, macOS and Windows, in any language. A latency is
- * half of a round trip.
- */
+/// Reads the saved output of `ping` and `ping6` on Linux, macOS and Windows, in any language. A latency is half of a
+/// round trip.
 final class PingOutput {
 
-    /**
-     * The time in a line such as {@code 64 bytes from 192.0.2.7: icmp_seq=1 ttl=56 time=11.2 ms}, or {@code time<1ms}
-     * on Windows.
-     */
+    /// The time in a line such as `64 bytes from 192.0.2.7: icmp_seq=1 ttl=56 time=11.2 ms`, or `time<1ms` on Windows.
     private static final Pattern TIME = Pattern.compile("\\p{L}([=<])([0-9]{1,9}(?:[.,][0-9]{1,9})?) ?ms\\b");
 
     private static final int HEAD_LINES = 50;
@@ -34,11 +29,9 @@ final class PingOutput {
                                 && TIME.matcher(line).find()));
     }
 
-    /**
-     * The latencies of the replies.
-     *
-     * @throws TableException if there is none
-     */
+    /// The latencies of the replies.
+    ///
+    /// @throws TableException if there is none
     static LatencyTable parse(String text) {
         ImmutableList.Builder<Duration> latencies = ImmutableList.builder();
         int replies = 0;

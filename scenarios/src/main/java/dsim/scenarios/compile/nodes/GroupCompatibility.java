@@ -25,7 +25,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Checks that groups which run the same algorithm can run, agree on shared parameters and have distinct identities. */
+/// Checks that groups which run the same algorithm can run, agree on shared parameters and have distinct identities.
 final class GroupCompatibility {
 
     private final ImmutableList<ResolvedGroup> groups;
@@ -36,7 +36,7 @@ final class GroupCompatibility {
         this.scope = scope;
     }
 
-    /** Reports conflicts between groups. */
+    /// Reports conflicts between groups.
     static void check(ImmutableList<ResolvedGroup> groups, Scope scope) {
         ImmutableListMultimap<AlgorithmDefinition<?, ?, ?>, ResolvedGroup> byAlgorithm =
                 Multimaps.index(groups, each -> each.group().algorithm());
@@ -51,7 +51,7 @@ final class GroupCompatibility {
         byAlgorithm.asMap().forEach((algorithm, running) -> new GroupCompatibility(running, scope).check(algorithm));
     }
 
-    /** The error message if two algorithms define different checks with the same name. */
+    /// The error message if two algorithms define different checks with the same name.
     private static Optional<String> sharedCheck(AlgorithmDefinition<?, ?, ?> one, AlgorithmDefinition<?, ?, ?> other) {
         return other.checks().stream()
                 .filter(check -> !NameType.givesWay(one, check.name()) && !NameType.givesWay(other, check.name()))
@@ -95,7 +95,7 @@ final class GroupCompatibility {
                 .orElseGet(() -> group.place(GroupFormat.PARAMS));
     }
 
-    /** Checks that identities are distinct, and that random ones have a sufficient range. */
+    /// Checks that identities are distinct, and that random ones have a sufficient range.
     private void checkIdentities(IdentitySchema schema) {
         Map<ImmutableList<Long>, Address> known = new HashMap<>();
         int position = 0;
@@ -131,7 +131,7 @@ final class GroupCompatibility {
         return group.identity().ranges();
     }
 
-    /** How many nodes of a group draw their identities. */
+    /// How many nodes of a group draw their identities.
     private static long draws(Group group) {
         return Arrays.stream(group.places())
                 .filter(place -> !group.identity().given().containsKey(place))

@@ -7,7 +7,6 @@ import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Range;
 import dsim.document.Numbers;
-import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Identity;
 import dsim.scenarios.schema.IdentitySchema;
 import dsim.scenarios.schema.IdentitySchema.Part;
@@ -29,11 +28,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The identities of the nodes of a group: ranges for random identities, such as {@code {days: 1..365, su-id:
- * 1000000..9999999}}, or a list with the identity of each node. A single number is the first component of an identity;
- * the others are 0. Beside the ranges, single nodes may be named with their identities.
- */
+/// The identities of the nodes of a group: ranges for random identities, such as
+/// `{days: 1..365, su-id: 1000000..9999999}`, or a list with the identity of each node. A single number is the first
+/// component of an identity; the others are 0. Beside the ranges, single nodes may be named with their identities.
 final class IdentityType extends ValueType<Identity> {
 
     static final String BY_POSITION = "by-position";
@@ -43,11 +40,9 @@ final class IdentityType extends ValueType<Identity> {
     private final ImmutableList<Part> numbers;
     private final Optional<OptionalInt> count;
 
-    /**
-     * The type for a group.
-     *
-     * @param count as in {@link Group}; empty if the count is invalid
-     */
+    /// The type for a group.
+    ///
+    /// @param count as in [dsim.scenarios.model.Group]; empty if the count is invalid
     IdentityType(AlgorithmDefinition<?, ?, ?> algorithm, String group, Optional<OptionalInt> count) {
         super("ranges such as {" + example(algorithm) + "}, or a list");
         this.algorithm = algorithm.name();
@@ -123,7 +118,7 @@ final class IdentityType extends ValueType<Identity> {
                 .flatMap(ranges -> drawn(ranges, exceptions.buildOrThrow(), tree.place(), scope));
     }
 
-    /** The keys that name a member of the group. */
+    /// The keys that name a member of the group.
     private List<String> members(Tree.Mapping mapping) {
         return mapping.entries().keySet().stream()
                 .filter(key -> StartType.number(key, group).isPresent())
@@ -131,7 +126,7 @@ final class IdentityType extends ValueType<Identity> {
                 .toList();
     }
 
-    /** Reads a value for each component of an identity: from a mapping, or from a text for the first component. */
+    /// Reads a value for each component of an identity: from a mapping, or from a text for the first component.
     private <T> Optional<ImmutableList<T>> read(
             Tree tree, Function<Part, Parameter<T>> parameter, T missing, Scope scope) {
         ImmutableList<Parameter<T>> all = numbers.stream().map(parameter).collect(ImmutableList.toImmutableList());
@@ -145,7 +140,7 @@ final class IdentityType extends ValueType<Identity> {
                 .map(values -> all.stream().map(values::get).collect(ImmutableList.toImmutableList()));
     }
 
-    /** The number of distinct identities within the ranges of their components. */
+    /// The number of distinct identities within the ranges of their components.
     static BigInteger different(List<Range<Long>> ranges) {
         return ranges.stream()
                 .map(range -> BigInteger.valueOf(range.high())

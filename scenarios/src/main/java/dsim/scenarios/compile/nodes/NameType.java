@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The type of names that algorithms declare, such as the names of checks and metrics. */
+/// The type of names that algorithms declare, such as the names of checks and metrics.
 public final class NameType<E> extends ValueType<E> {
 
     private final String noun;
@@ -31,11 +31,9 @@ public final class NameType<E> extends ValueType<E> {
     private final Function<E, String> nameOf;
     private final Function<AlgorithmDefinition<?, ?, ?>, ImmutableList<E>> declared;
 
-    /**
-     * Creates a type.
-     *
-     * @param always the elements that are available for all algorithms
-     */
+    /// Creates a type.
+    ///
+    /// @param always the elements that are available for all algorithms
     public NameType(
             String noun,
             AlgorithmRegistry registry,
@@ -61,22 +59,20 @@ public final class NameType<E> extends ValueType<E> {
                         leaf.place(), "unknown " + noun + " '" + leaf.text() + "'. " + hint(leaf.text(), scope)));
     }
 
-    /** The element with a name. Reports no problem if there is none. */
+    /// The element with a name. Reports no problem if there is none.
     public Optional<E> lookUp(String name, Scope scope) {
         return Scope.find(known(name, scope), nameOf, name)
                 .or(() -> Scope.find(named(OldWords.sharingNames(scope.algorithms(), registry)), nameOf, name));
     }
 
-    /** The elements of the scenario's algorithms, or of all algorithms if a group's algorithm is unknown. */
+    /// The elements of the scenario's algorithms, or of all algorithms if a group's algorithm is unknown.
     private ImmutableList<E> known(String name, Scope scope) {
         return named(scope.areAlgorithmsKnown() ? byPrecedence(scope, name) : all());
     }
 
-    /**
-     * The checks of programs also cover the actors that elect with them, so programs usually come first. Their checks
-     * of dead peers cover no actors. A name that programs share with a lab means their check exactly if they have its
-     * rule.
-     */
+    /// The checks of programs also cover the actors that elect with them, so programs usually come first. Their checks
+    /// of dead peers cover no actors. A name that programs share with a lab means their check exactly if they have its
+    /// rule.
     private static List<AlgorithmDefinition<?, ?, ?>> byPrecedence(Scope scope, String name) {
         Optional<Boolean> hasRule = LabRules.factOf(name).map(scope::isWatched);
         return scope.algorithms().stream()
@@ -88,7 +84,7 @@ public final class NameType<E> extends ValueType<E> {
                 .toList();
     }
 
-    /** Whether this check gives way to another algorithm's check of the same name. */
+    /// Whether this check gives way to another algorithm's check of the same name.
     static boolean givesWay(AlgorithmDefinition<?, ?, ?> algorithm, String name) {
         return algorithm.checks().stream()
                 .anyMatch(check -> check.name().equals(name) && check.has(CheckDefinition.Trait.GIVES_WAY));
@@ -130,7 +126,7 @@ public final class NameType<E> extends ValueType<E> {
         return Json.object("enum", names());
     }
 
-    /** The names that any algorithm declares. */
+    /// The names that any algorithm declares.
     public List<String> names() {
         return named(all()).stream().map(nameOf).distinct().toList();
     }

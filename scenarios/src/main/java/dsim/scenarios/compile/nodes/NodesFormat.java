@@ -15,10 +15,10 @@ import dsim.scenarios.yaml.Tree;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The format of {@code nodes:}. */
+/// The format of `nodes:`.
 public final class NodesFormat extends ValueType<ImmutableList<Group>> {
 
-    /** Names of groups must be valid host names. */
+    /// Names of groups must be valid host names.
     private static final Pattern NAME = Pattern.compile("[A-Za-z]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?");
 
     private static final int GROUPS_MAX = 1000;
@@ -48,7 +48,7 @@ public final class NodesFormat extends ValueType<ImmutableList<Group>> {
         return groups(mapping, scope);
     }
 
-    /** The result for invalid groups. Unknown names in other sections may refer to them and are not reported. */
+    /// The result for invalid groups. Unknown names in other sections may refer to them and are not reported.
     static Optional<ImmutableList<Group>> unknown(Scope scope) {
         scope.setIncomplete();
         return Optional.empty();
@@ -69,7 +69,7 @@ public final class NodesFormat extends ValueType<ImmutableList<Group>> {
         }
     }
 
-    /** Declares all groups before it resolves their parameters, which may name nodes of other groups. */
+    /// Declares all groups before it resolves their parameters, which may name nodes of other groups.
     private Optional<ImmutableList<Group>> groups(Tree.Mapping mapping, Scope scope) {
         ImmutableList<DeclaredGroup> declared = mapping.entries().entrySet().stream()
                 .flatMap(entry ->
@@ -117,7 +117,7 @@ public final class NodesFormat extends ValueType<ImmutableList<Group>> {
                 .collect(ImmutableList.toImmutableList()));
     }
 
-    /** Reports servers that no parameter refers to, except in live runs, where other programs can connect. */
+    /// Reports servers that no parameter refers to, except in live runs, where other programs can connect.
     private static void refuseUnused(ImmutableList<ResolvedGroup> groups, Scope scope) {
         groups.stream()
                 .filter(each -> each.group().algorithm().isServer()

@@ -37,7 +37,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The keys of a group that runs a program. Reading them runs nothing. */
+/// The keys of a group that runs a program. Reading them runs nothing.
 public final class ProgramFormat {
 
     private static final Scalar<Template> TEMPLATE = WatchFormat.TEMPLATE;
@@ -45,7 +45,7 @@ public final class ProgramFormat {
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"");
     private static final Pattern SHELL_OPERATOR = Pattern.compile("\\s([12]?[<>|&]\\S*)");
 
-    /** The most nodes of a scenario with programs. Each program is a process. */
+    /// The most nodes of a scenario with programs. Each program is a process.
     static final int NODES_MAX = 500;
 
     private static final ImmutableMap<Language, Parameter<Template>> COMMANDS = ImmutableMap.of(
@@ -90,7 +90,7 @@ public final class ProgramFormat {
             "fail",
             "whether an uncaught exception fails the run");
 
-    /** Follows {@code exceptions}, where the migration of earlier records looks for it. */
+    /// Follows `exceptions`, where the migration of earlier records looks for it.
     private static final Parameter<ProgramSettings.Edition> EDITION = Parameter.of(
             "edition",
             ValueTypes.oneOf(Maps.uniqueIndex(
@@ -131,7 +131,7 @@ public final class ProgramFormat {
             ValueTypes.maybe(new TypePatternsType()),
             "regular expression whose first group is the type of a message, or {TYPE: PATTERN, ...}");
 
-    /** The keys besides the command line. */
+    /// The keys besides the command line.
     public static final Parameters KEYS = Parameters.of(
             FOLDER,
             CWD,
@@ -149,14 +149,14 @@ public final class ProgramFormat {
 
     private ProgramFormat() {}
 
-    /** The language whose key a group has, if any. */
+    /// The language whose key a group has, if any.
     static Optional<Language> languageOf(Tree.Mapping group) {
         return Stream.of(Language.values())
                 .filter(language -> group.value(language.key()).isPresent())
                 .findFirst();
     }
 
-    /** Reads the keys of a group that runs a program, and adds their defaults to the group. */
+    /// Reads the keys of a group that runs a program, and adds their defaults to the group.
     static Optional<Values> read(Tree.Mapping group, Scope scope) {
         boolean namesHash = group.value(HASH.name()).isPresent();
         Optional<Values> values = keys(languageOf(group).orElseThrow()).read(group, scope);
@@ -167,7 +167,7 @@ public final class ProgramFormat {
         return Optional.of(values.orElseThrow().with(HASH, ProgramSettings.Hash.OWN));
     }
 
-    /** Peers that take their neighbours from a set would all choose the same neighbours if they shared its order. */
+    /// Peers that take their neighbours from a set would all choose the same neighbours if they shared its order.
     private static boolean needsOwnHashes(Values values) {
         return values.get(EDITION).has(Behaviour.OWN_HASHES_IN_OVERLAYS)
                 && values.get(WATCH).stream().anyMatch(rule -> rule.values().containsKey(WatchRule.Key.LINK));
@@ -177,7 +177,7 @@ public final class ProgramFormat {
         return Parameters.of(requireNonNull(COMMANDS.get(language))).and(KEYS.all());
     }
 
-    /** The keys of all languages. */
+    /// The keys of all languages.
     static Parameters allKeys() {
         return new Parameters(ImmutableList.copyOf(COMMANDS.values())).and(KEYS.all());
     }
@@ -201,7 +201,7 @@ public final class ProgramFormat {
         return algorithm.config() == ProgramSettings.class;
     }
 
-    /** The configuration of a group, after its files and placeholders have been checked for each node. */
+    /// The configuration of a group, after its files and placeholders have been checked for each node.
     static Optional<ProgramSettings> config(Values values, GroupFormat.DeclaredGroup group, Scope scope) {
         Tree.Mapping mapping = group.mapping();
         Language language = languageOf(mapping).orElseThrow();
@@ -217,7 +217,7 @@ public final class ProgramFormat {
         return checkedConfig(values, group, language, scope);
     }
 
-    /** The simulator for browsers leaves this method out. */
+    /// The simulator for browsers leaves this method out.
     private static Optional<ProgramSettings> checkedConfig(
             Values values, GroupFormat.DeclaredGroup group, Language language, Scope scope) {
         Tree.Mapping mapping = group.mapping();
@@ -274,7 +274,7 @@ public final class ProgramFormat {
                 values.get(MESSAGE_TYPE)));
     }
 
-    /** This is only a warning, because a program may really expect such an argument. */
+    /// This is only a warning, because a program may really expect such an argument.
     private static void warnOfShellSyntax(Template command, SourceRange place, Scope scope) {
         Matcher operator = SHELL_OPERATOR.matcher(QUOTED.matcher(command.text()).replaceAll("quoted"));
         if (operator.find()) {

@@ -17,14 +17,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The values of a scenario that say where code is: the folders of groups, and the files of checkers. */
+/// The values of a scenario that say where code is: the folders of groups, and the files of checkers.
 public final class ProgramPaths {
 
     static final String FOLDER = "folder";
     public static final String CHECKER = "checker";
     public static final String CELLS = "cells";
 
-    /** A key of a mapping that has a path, or would have one by default. */
+    /// A key of a mapping that has a path, or would have one by default.
     private record Place(Tree.Mapping mapping, String key) {
 
         String get() {
@@ -45,7 +45,7 @@ public final class ProgramPaths {
                 group -> ProgramFormat.languageOf(group).isPresent());
     }
 
-    /** Whether a scenario has a group of programs. The programs need not exist. */
+    /// Whether a scenario has a group of programs. The programs need not exist.
     public static boolean namesPrograms(Tree.Mapping scenario) {
         return !groups(scenario).isEmpty();
     }
@@ -65,9 +65,7 @@ public final class ProgramPaths {
                 .toList();
     }
 
-    /**
-     * Makes a path relative to the loader instead of the scenario file, so that the resolved scenario needs no file.
-     */
+    /// Makes a path relative to the loader instead of the scenario file, so that the resolved scenario needs no file.
     public static String rebase(Tree.Mapping mapping, String key) {
         String given = mapping.text(key).orElseThrow();
         SourceRange place = mapping.valuePlace(key);
@@ -80,23 +78,21 @@ public final class ProgramPaths {
         return path;
     }
 
-    /**
-     * Gives a scenario as written the paths of the resolved one, so that it can be saved in the directory of the
-     * loader.
-     */
+    /// Gives a scenario as written the paths of the resolved one, so that it can be saved in the directory of the
+    /// loader.
     public static Tree.Mapping withPathsOf(Tree.Mapping resolved, Tree.Mapping written) {
         Iterator<Place> rebased = all(resolved).iterator();
         all(written).forEach(place -> place.set(rebased.next().get()));
         return written;
     }
 
-    /** Replaces all paths of a scenario. */
+    /// Replaces all paths of a scenario.
     public static Tree.Mapping map(Tree.Mapping scenario, UnaryOperator<String> replacement) {
         all(scenario).forEach(place -> place.set(replacement.apply(place.get())));
         return scenario;
     }
 
-    /** Removes what differs between users: where the programs and checkers are. */
+    /// Removes what differs between users: where the programs and checkers are.
     public static Tree.Mapping withoutDirectories(Tree.Mapping scenario) {
         all(scenario)
                 .forEach(place -> place.set(
@@ -106,13 +102,13 @@ public final class ProgramPaths {
         return scenario;
     }
 
-    /** The folder that each group of programs names, relative to the loader. */
+    /// The folder that each group of programs names, relative to the loader.
     public static ImmutableMap<String, Optional<String>> foldersOfGroups(Tree.Mapping scenario) {
         return ImmutableMap.copyOf(Maps.transformValues(
                 groups(scenario.copy()), group -> group.text(FOLDER).map(_ -> rebase(group, FOLDER))));
     }
 
-    /** Gives a folder to some groups. */
+    /// Gives a folder to some groups.
     public static Tree.Mapping withFolder(Tree.Mapping scenario, Set<String> groups, String folder) {
         Maps.filterKeys(groups(scenario), groups::contains)
                 .values()
@@ -120,10 +116,7 @@ public final class ProgramPaths {
         return scenario;
     }
 
-    /**
-     * Adds to the cells that each checker gets. A cell also fixes the {@linkplain DrawnNumbers drawn number} of its
-     * name.
-     */
+    /// Adds to the cells that each checker gets. A cell also fixes the [drawn number][DrawnNumbers] of its name.
     public static Tree.Mapping withCells(Tree.Mapping scenario, Map<String, String> cells) {
         for (Tree.Mapping group : groups(scenario).values()) {
             Place command = command(group);
@@ -145,7 +138,7 @@ public final class ProgramPaths {
         return scenario;
     }
 
-    /** A cell that is set for one student replaces the file's cell of the same name, in any letter case. */
+    /// A cell that is set for one student replaces the file's cell of the same name, in any letter case.
     private static void replaceDefaults(Tree.Mapping cells) {
         Map<Boolean, List<String>> byOrigin = cells.entries().keySet().stream()
                 .collect(Collectors.partitioningBy(
@@ -157,7 +150,7 @@ public final class ProgramPaths {
         }
     }
 
-    /** The command line of each group of programs. */
+    /// The command line of each group of programs.
     public static ImmutableMap<String, String> commands(Tree.Mapping scenario) {
         return ImmutableMap.copyOf(
                 Maps.transformValues(groups(scenario), group -> command(group).get()));
@@ -167,7 +160,7 @@ public final class ProgramPaths {
         return new Place(group, ProgramFormat.languageOf(group).orElseThrow().key());
     }
 
-    /** Replaces the command lines of some groups, and removes the cells of checkers whose names are not wanted. */
+    /// Replaces the command lines of some groups, and removes the cells of checkers whose names are not wanted.
     public static Tree.Mapping withCommandsAndCells(
             Tree.Mapping scenario, Map<String, String> commands, Predicate<String> isWanted) {
         groups(scenario).forEach((name, group) -> {

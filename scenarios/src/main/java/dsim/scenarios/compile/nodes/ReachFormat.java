@@ -33,7 +33,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The keys {@code host} and {@code port} of a group: the addresses that programs have built in. */
+/// The keys `host` and `port` of a group: the addresses that programs have built in.
 final class ReachFormat {
 
     private static final Pattern NAME = Pattern.compile("(?=.*[A-Za-z])[\\w.-]{1,253}");
@@ -64,7 +64,7 @@ final class ReachFormat {
 
     private ReachFormat() {}
 
-    /** Reads the keys. Invalid entries are reported and left out. */
+    /// Reads the keys. Invalid entries are reported and left out.
     static Reach read(GroupFormat.DeclaredGroup group, Scope scope) {
         Tree.Mapping mapping = group.mapping();
         ImmutableListMultimap.Builder<Address, String> hosts = ImmutableListMultimap.builder();
@@ -87,9 +87,8 @@ final class ReachFormat {
         return new Reach(names, ImmutableMap.copyOf(ports), false);
     }
 
-    /**
-     * A program has a loopback address and one of its own, so a server that checks the host of its clients accepts any.
-     */
+    /// A program has a loopback address and one of its own, so a server that checks the host of its clients accepts
+    /// any.
     static void acceptAnyHost(Tree.Mapping params, Parameters declared, Scope scope) {
         if (declared.names().contains(ANY_HOST.name())
                 && ProgramFormat.hasPrograms(scope)
@@ -98,10 +97,8 @@ final class ReachFormat {
         }
     }
 
-    /**
-     * The group, with the note whether it names a program or a server for local members, or a program asks for its
-     * port.
-     */
+    /// The group, with the note whether it names a program or a server for local members, or a program asks for its
+    /// port.
     static Group withPartners(ResolvedGroup resolved, List<ResolvedGroup> all) {
         Group group = resolved.group();
         ImmutableSet<String> named = resolved.mapping().mapping("params").stream()
@@ -118,10 +115,8 @@ final class ReachFormat {
         return group.with(new Reach(group.reach().hosts(), group.reach().ports(), hasPartners));
     }
 
-    /**
-     * Refuses a host that is also the name of a node on another machine. Messages and printed lines could mean either
-     * node.
-     */
+    /// Refuses a host that is also the name of a node on another machine. Messages and printed lines could mean either
+    /// node.
     static void refuseAmbiguousHosts(List<ResolvedGroup> all, Scope scope) {
         if (all.stream()
                 .noneMatch(each -> each.group().program().config() instanceof ProgramSettings settings

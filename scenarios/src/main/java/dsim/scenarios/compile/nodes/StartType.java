@@ -24,10 +24,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The type of a group's {@code start}: a time, or a mapping that may name single nodes, as in {@code {every: 1s, p3:
- * 20s}}.
- */
+/// The type of a group's `start`: a time, or a mapping that may name single nodes, as in `{every: 1s, p3: 20s}`.
 public final class StartType extends ValueType<Start> {
 
     static final String KEY = "start";
@@ -48,15 +45,12 @@ public final class StartType extends ValueType<Start> {
         this.count = count;
     }
 
-    /** The key {@code start} of a group with this number of numbered nodes. */
+    /// The key `start` of a group with this number of numbered nodes.
     static Parameter<Start> of(String group, int count) {
         return Parameter.of(KEY, new StartType(group, count), "{}", "when the nodes start");
     }
 
-    /**
-     * Rewrites {@code start: 20s} as {@code start: {at: 20s}}, so that an override of another key of {@code start}
-     * keeps the time.
-     */
+    /// Rewrites `start: 20s` as `start: {at: 20s}`, so that an override of another key of `start` keeps the time.
     public static void expand(Tree.Mapping scenario) {
         for (Tree.Mapping group : scenario.mappingsIn("nodes").values()) {
             if (group.value(KEY).orElse(null) instanceof Tree.Leaf time && !time.isNothing()) {
@@ -67,7 +61,7 @@ public final class StartType extends ValueType<Start> {
         }
     }
 
-    /** The keys that {@code nodes.p3.start} stands for if p3 is a member of a group; empty for any other path. */
+    /// The keys that `nodes.p3.start` stands for if p3 is a member of a group; empty for any other path.
     public static Optional<List<String>> keysOfMember(String path, Tree.Mapping scenario) {
         Matcher matcher = PATH.matcher(path);
         Set<String> groups = scenario.mappingsIn("nodes").keySet();
@@ -81,7 +75,7 @@ public final class StartType extends ValueType<Start> {
                 .map(group -> List.of("nodes", group, KEY, node));
     }
 
-    /** The number in the name of a group's member; empty for any other name. */
+    /// The number in the name of a group's member; empty for any other name.
     static Optional<Integer> number(String node, String group) {
         return Optional.of(node)
                 .filter(name -> name.startsWith(group))

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the value of {@code message-type}: one pattern with a group, or a mapping from types to patterns. */
+/// Reads the value of `message-type`: one pattern with a group, or a mapping from types to patterns.
 final class TypePatternsType extends ValueType<TypePatterns> {
 
     private static final Scalar<LinePattern> WITH_GROUP = WatchFormat.PATTERN.where(TypePatternsType::requireGroup);

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The format of a rule of {@code watch:}. */
+/// The format of a rule of `watch:`.
 public final class WatchFormat {
 
     static final Scalar<Template> TEMPLATE = ValueTypes.TEXT.map("a text (in quotes if it has braces)", Template::new);
@@ -66,7 +66,7 @@ public final class WatchFormat {
         return Optional.of(rule);
     }
 
-    /** Warns of a pattern that is read as plain text. It may be a copied line, or a mistake. */
+    /// Warns of a pattern that is read as plain text. It may be a copied line, or a mistake.
     public static void warnIfLiteral(LinePattern pattern, SourceRange place, Scope scope) {
         pattern.problem()
                 .ifPresent(problem ->

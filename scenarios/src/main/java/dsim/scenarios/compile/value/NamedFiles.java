@@ -18,20 +18,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads the data files that a scenario names, such as measured latencies or the prices of a feed. */
+/// Reads the data files that a scenario names, such as measured latencies or the prices of a feed.
 public final class NamedFiles {
 
-    /** The key of the parameters of a group. */
+    /// The key of the parameters of a group.
     public static final String PARAMS = "params";
 
     private NamedFiles() {}
 
-    /**
-     * The content of a file; empty if there is a problem, which has been reported.
-     *
-     * @param place where the scenario names the file
-     * @param parser throws {@link IllegalArgumentException} if the text is wrong
-     */
+    /// The content of a file; empty if there is a problem, which has been reported.
+    ///
+    /// @param place where the scenario names the file
+    /// @param parser throws [IllegalArgumentException] if the text is wrong
     public static <T> Optional<T> read(String file, SourceRange place, Scope scope, Function<String, T> parser) {
         return readBytes(file, place, scope, bytes -> parser.apply(SavedText.decode(bytes)));
     }
@@ -51,16 +49,14 @@ public final class NamedFiles {
         }
     }
 
-    /**
-     * The path of a file from the working directory: beside the scenario that names it if it is there, or else as
-     * given.
-     */
+    /// The path of a file from the working directory: beside the scenario that names it if it is there, or else as
+    /// given.
     private static String path(String file, Source scenario, ResourceLoader files) {
         String beside = scenario.kind() == Source.Kind.FILE ? beside(scenario.name(), file) : file;
         return exists(beside, files) ? beside : file;
     }
 
-    /** Resolves a file name relative to the including file. */
+    /// Resolves a file name relative to the including file.
     public static String beside(String file, String other) {
         return other.startsWith("/") ? other : file.substring(0, file.lastIndexOf('/') + 1) + other;
     }
@@ -74,12 +70,10 @@ public final class NamedFiles {
         }
     }
 
-    /**
-     * Replaces the file names in a group's parameters by the tables in these files, so that a replay does not need the
-     * files.
-     *
-     * @return whether all files could be read
-     */
+    /// Replaces the file names in a group's parameters by the tables in these files, so that a replay does not need the
+    /// files.
+    ///
+    /// @return whether all files could be read
     public static boolean includeTables(ConfigSchema<?> schema, Tree.Mapping params, Scope scope) {
         for (Map.Entry<Parameter<?>, TableReader> entry : schema.tables().entrySet()) {
             String key = entry.getKey().name();
@@ -102,9 +96,7 @@ public final class NamedFiles {
         return true;
     }
 
-    /**
-     * A line that is no valid table names a file. If it has a comma and there is no such file, it is a mistyped row.
-     */
+    /// A line that is no valid table names a file. If it has a comma and there is no such file, it is a mistyped row.
     private static boolean isFileName(Tree.Leaf value, Parameter<?> parameter, ResourceLoader files) {
         String text = value.text();
         return !text.isEmpty()
@@ -116,10 +108,8 @@ public final class NamedFiles {
                 && (!text.contains(",") || exists(path(text, value.place().origin(), files), files));
     }
 
-    /**
-     * Gives each file of latencies in a written scenario its values from the resolved scenario. The file's path stays
-     * as a note.
-     */
+    /// Gives each file of latencies in a written scenario its values from the resolved scenario. The file's path stays
+    /// as a note.
     public static void copyLatencies(Tree resolved, Tree written, ResourceLoader files) {
         if (resolved instanceof Tree.Listing from && written instanceof Tree.Listing to) {
             for (int i = 0; i < Math.min(from.items().size(), to.items().size()); i++) {
@@ -141,10 +131,8 @@ public final class NamedFiles {
         }
     }
 
-    /**
-     * Copies the included tables to the scenario as it was written, so that this scenario can be saved in any
-     * directory.
-     */
+    /// Copies the included tables to the scenario as it was written, so that this scenario can be saved in any
+    /// directory.
     public static void copyTables(Scenario scenario, Tree.Mapping resolved, Tree.Mapping written) {
         for (Group group : scenario.groups()) {
             params(written, group).ifPresent(params -> {

@@ -10,7 +10,7 @@ import dsim.scenarios.yaml.Tree;
 import java.util.Optional;
 import java.util.Set;
 
-/** The words that stored scenarios may contain, but that no help shows and no command offers as an option. */
+/// The words that stored scenarios may contain, but that no help shows and no command offers as an option.
 public final class OldWords {
 
     private static final ImmutableSet<String> WITH_DIALECT =
@@ -31,10 +31,10 @@ public final class OldWords {
             new KeptParameter(WITH_DIALECT, "answering", Optional.of("as-the-term")),
             new KeptParameter(WITH_DIALECT, "announcing", Optional.of("as-the-term")));
 
-    /** A row of the table. */
+    /// A row of the table.
     private interface Word {
 
-        /** Changes a scenario so that today's formats can read it. */
+        /// Changes a scenario so that today's formats can read it.
         void replaceIn(Tree.Mapping scenario);
 
         default boolean isParameter(String algorithm, String name) {
@@ -42,7 +42,7 @@ public final class OldWords {
         }
     }
 
-    /** A kind of fault. A check may name it too, as the event after which its time runs. */
+    /// A kind of fault. A check may name it too, as the event after which its time runs.
     private record RenamedFault(String old, String current) implements Word {
         @Override
         public void replaceIn(Tree.Mapping scenario) {
@@ -63,11 +63,9 @@ public final class OldWords {
         }
     }
 
-    /**
-     * A parameter that has no successor with the same effect, so the algorithms still read it.
-     *
-     * @param absent an old value that means the same as leaving the parameter out
-     */
+    /// A parameter that has no successor with the same effect, so the algorithms still read it.
+    ///
+    /// @param absent an old value that means the same as leaving the parameter out
     private record KeptParameter(ImmutableSet<String> algorithms, String key, Optional<String> absent) implements Word {
 
         KeptParameter(ImmutableSet<String> algorithms, String key) {
@@ -91,12 +89,12 @@ public final class OldWords {
 
     private OldWords() {}
 
-    /** Replaces the old words of a scenario before it is read. Every value keeps its position in the source. */
+    /// Replaces the old words of a scenario before it is read. Every value keeps its position in the source.
     public static void replace(Tree.Mapping scenario) {
         TABLE.forEach(word -> word.replaceIn(scenario));
     }
 
-    /** The parameters that the help shows and that commands offer as options: users set them, and they are not old. */
+    /// The parameters that the help shows and that commands offer as options: users set them, and they are not old.
     public static ImmutableList<Parameter<?>> currentParameters(AlgorithmDefinition<?, ?, ?> algorithm) {
         return ConfigSchema.of(algorithm.config()).setByUsers().stream()
                 .filter(parameter ->
@@ -111,10 +109,8 @@ public final class OldWords {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /**
-     * Renames a key. If both spellings occur, the later one counts, because overrides come after the values of the
-     * file.
-     */
+    /// Renames a key. If both spellings occur, the later one counts, because overrides come after the values of the
+    /// file.
     private static void rename(Tree.Mapping mapping, String old, String current) {
         ImmutableList<String> keys = ImmutableList.copyOf(mapping.entries().keySet());
         if (keys.indexOf(old) > keys.indexOf(current)) {
@@ -123,7 +119,7 @@ public final class OldWords {
         mapping.remove(old);
     }
 
-    /** Further algorithms whose checks and metrics a scenario of these algorithms may name. */
+    /// Further algorithms whose checks and metrics a scenario of these algorithms may name.
     public static ImmutableList<AlgorithmDefinition<?, ?, ?>> sharingNames(
             Set<AlgorithmDefinition<?, ?, ?>> running, AlgorithmRegistry registry) {
         return running.stream().anyMatch(algorithm -> BITCOIN.contains(algorithm.name()))

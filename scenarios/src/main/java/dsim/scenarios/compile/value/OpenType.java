@@ -8,16 +8,14 @@ import dsim.scenarios.yaml.Json;
 import dsim.scenarios.yaml.Tree;
 import java.util.Optional;
 
-/** The type of values that depend on another value. They are kept as trees until that value is known. */
+/// The type of values that depend on another value. They are kept as trees until that value is known.
 public final class OpenType extends ValueType<Tree> {
 
     private final ImmutableList<String> types;
 
-    /**
-     * Creates a type.
-     *
-     * @param types the possible types, as named by JSON Schema
-     */
+    /// Creates a type.
+    ///
+    /// @param types the possible types, as named by JSON Schema
     public OpenType(String... types) {
         super("a value");
         this.types = ImmutableList.copyOf(types);

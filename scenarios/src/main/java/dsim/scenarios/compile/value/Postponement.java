@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The keys {@code starts-by} and {@code round-trips}, which let a time wait for a group that has grown, and for a slow
- * network.
- */
+/// The keys `starts-by` and `round-trips`, which let a time wait for a group that has grown, and for a slow network.
 public final class Postponement {
 
     public static final Parameter<Optional<Duration>> STARTS_BY = Parameter.of(
@@ -27,10 +24,10 @@ public final class Postponement {
             ValueTypes.maybe(ValueTypes.DURATION),
             "the time by which all groups should have started; if they need longer, a request, 'done-between' or 'at-least' waits that much longer");
 
-    /** The round trip that the times in a scenario already allow for. */
+    /// The round trip that the times in a scenario already allow for.
     private static final Duration ALLOWED = Duration.ofSeconds(2);
 
-    /** Even on a fast network, a round trip gets this time, because real sockets need some time too. */
+    /// Even on a fast network, a round trip gets this time, because real sockets need some time too.
     public static final Duration SHORTEST_ROUND_TRIP = Duration.ofMillis(100);
 
     public static final Parameter<Optional<Integer>> ROUND_TRIPS = Parameter.of(
@@ -40,10 +37,8 @@ public final class Postponement {
 
     private Postponement() {}
 
-    /**
-     * How long a request waits. A node with a start time of its own is meant to be late, so the request does not wait
-     * for it.
-     */
+    /// How long a request waits. A node with a start time of its own is meant to be late, so the request does not wait
+    /// for it.
     public static Duration delayOfRequest(Optional<Duration> expected, List<Group> groups) {
         return delay(
                 expected,
@@ -53,7 +48,7 @@ public final class Postponement {
                                 .of(group.count().orElse(1) - 1)));
     }
 
-    /** How long the end of the run waits. It waits for every node. */
+    /// How long the end of the run waits. It waits for every node.
     public static Duration delayOfEnd(Optional<Duration> expected, List<Group> groups) {
         return delay(expected, groups.stream().flatMap(Group::startTimes));
     }
@@ -63,16 +58,14 @@ public final class Postponement {
                 .orElse(Duration.ZERO);
     }
 
-    /** How much longer than allowed a number of round trips take. */
+    /// How much longer than allowed a number of round trips take.
     public static Duration delayOfRoundTrips(Optional<Integer> count, Duration roundTrip) {
         return Duration.ofNanos(
                 count.orElse(0) * Math.max(0, roundTrip.minus(ALLOWED).toNanos()));
     }
 
-    /**
-     * The longest round trip of a network, but at least {@link #SHORTEST_ROUND_TRIP}. Most latencies have no upper
-     * bound, so this method takes the longest of 255 evenly spaced draws.
-     */
+    /// The longest round trip of a network, but at least [#SHORTEST_ROUND_TRIP]. Most latencies have no upper bound, so
+    /// this method takes the longest of 255 evenly spaced draws.
     public static Duration longestRoundTrip(NetworkPlan network) {
         List<Link> links = new ArrayList<>(List.of(network.base()));
         network.rules().forEach(rule -> links.add(rule.change().of(network.base())));
@@ -85,7 +78,7 @@ public final class Postponement {
         return Comparators.max(SHORTEST_ROUND_TRIP, Duration.ofNanos(2 * nanos));
     }
 
-    /** The times under {@code faults} or {@code workload} before they are postponed. Invalid times are left out. */
+    /// The times under `faults` or `workload` before they are postponed. Invalid times are left out.
     public static Stream<Duration> writtenTimes(Tree.Mapping scenario, String section) {
         return scenario.mappingsIn(section).values().stream()
                 .flatMap(entry -> entry.value("at").stream())

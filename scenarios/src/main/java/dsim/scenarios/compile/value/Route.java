@@ -9,18 +9,16 @@ import dsim.scenarios.schema.Values;
 import dsim.scenarios.yaml.Tree;
 import java.util.Optional;
 
-/**
- * The links {@code between: [a, b]}, or {@code from: a, to: b}.
- *
- * @param bothWays whether the links back are included
- * @param <N> how nodes are named
- */
+/// The links `between: [a, b]`, or `from: a, to: b`.
+///
+/// @param bothWays whether the links back are included
+/// @param <N> how nodes are named
 public record Route<N>(N from, N to, boolean bothWays) {
 
-    /** The error for a route from a node to itself. */
+    /// The error for a route from a node to itself.
     public static final String TO_ITSELF = "a node has no link to itself";
 
-    /** The keys of a route, as part of a mapping with other keys. */
+    /// The keys of a route, as part of a mapping with other keys.
     public static final class Keys<N> {
         private final Parameter<Optional<ImmutableList<N>>> between;
         private final Parameter<Optional<N>> from;

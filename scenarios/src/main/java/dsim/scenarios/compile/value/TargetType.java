@@ -22,20 +22,17 @@ import dsim.scenarios.yaml.Tree;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The type of references to nodes: {@code p3}, {@code p}, {@code [p1, p2]}, {@code all}, {@code {last: p}}; and
- * references that are resolved during the run: {@code leader}, {@code last-crashed}, {@code trigger}, {@code {share:
- * 5%, of: peer}}, {@code {pick: 2, of: peer}}.
- */
+/// The type of references to nodes: `p3`, `p`, `[p1, p2]`, `all`, `{last: p}`; and references that are resolved during
+/// the run: `leader`, `last-crashed`, `trigger`, `{share: 5%, of: peer}`, `{pick: 2, of: peer}`.
 public final class TargetType extends ValueType<Target> {
 
     public static final String LAST_CRASHED = "last-crashed";
     private static final String TRIGGER = "trigger";
 
-    /** References that may be resolved during the run. */
+    /// References that may be resolved during the run.
     public static final ValueType<Target> TARGET = new TargetType("a node, a group or a role");
 
-    /** References that are resolved before the run. */
+    /// References that are resolved before the run.
     public static final ValueType<ImmutableList<Address>> NODES = new NodesType();
 
     private static final Parameter<Optional<Double>> SHARE =
@@ -63,7 +60,7 @@ public final class TargetType extends ValueType<Target> {
         super(name);
     }
 
-    /** Wraps the type of a mapping, so that its targets may be {@code trigger} if the mapping has the given key. */
+    /// Wraps the type of a mapping, so that its targets may be `trigger` if the mapping has the given key.
     public static <T> ValueType<T> withTrigger(String key, ValueType<T> type) {
         return new ValueType<>(type.name()) {
             @Override
@@ -87,16 +84,14 @@ public final class TargetType extends ValueType<Target> {
                 && mapping.value(LAST.name()).isPresent();
     }
 
-    /**
-     * A target as the events of its fault name it. {@code {last: p}} is only another way to write the name of a node.
-     */
+    /// A target as the events of its fault name it. `{last: p}` is only another way to write the name of a node.
     public static String text(Tree written, Target target) {
         return isLast(written) && target instanceof Target.Nodes nodes
                 ? nodes.addresses().getFirst().host()
                 : FlowText.of(written);
     }
 
-    /** Whether a name stands for no node, group or role. */
+    /// Whether a name stands for no node, group or role.
     public static boolean isUnknown(String name, Scope scope) {
         return !Cells.isDigits(name)
                 && scope.nodes(name).isEmpty()
@@ -105,7 +100,7 @@ public final class TargetType extends ValueType<Target> {
                 && !name.equals(TRIGGER);
     }
 
-    /** The nodes or the role with a name. */
+    /// The nodes or the role with a name.
     private static Optional<Target> named(Tree.Leaf leaf, Scope scope) {
         String name = leaf.text();
         Optional<ImmutableList<Address>> nodes = scope.nodes(name);
@@ -144,7 +139,7 @@ public final class TargetType extends ValueType<Target> {
                 : new ListType<>(type).read(listing, scope);
     }
 
-    /** Combines targets. The result is resolved before the run if all parts are. */
+    /// Combines targets. The result is resolved before the run if all parts are.
     private static Target united(ImmutableList<Target> parts) {
         return parts.stream().allMatch(Target.Nodes.class::isInstance)
                 ? new Target.Nodes(parts.stream()
@@ -175,7 +170,7 @@ public final class TargetType extends ValueType<Target> {
         return Json.object("$ref", "#/$defs/target");
     }
 
-    /** The definition of {@code $defs/target} in the JSON Schema. */
+    /// The definition of `$defs/target` in the JSON Schema.
     public static ImmutableMap<String, Object> definition() {
         return Json.anyOf(ImmutableList.of(
                 Json.object("type", "string"),
@@ -184,7 +179,7 @@ public final class TargetType extends ValueType<Target> {
                 LAST_OF.schema()));
     }
 
-    /** The type of references that are resolved before the run. */
+    /// The type of references that are resolved before the run.
     private static final class NodesType extends ValueType<ImmutableList<Address>> {
 
         NodesType() {

@@ -8,16 +8,14 @@ import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The type of times within the run. Times after its end are rejected. */
+/// The type of times within the run. Times after its end are rejected.
 public final class TimeType extends ValueType<Duration> {
 
     private final String what;
 
-    /**
-     * Creates a type.
-     *
-     * @param what the event at that time, with its article
-     */
+    /// Creates a type.
+    ///
+    /// @param what the event at that time, with its article
     public TimeType(String what) {
         super(ValueTypes.DURATION.name());
         this.what = what;

@@ -11,18 +11,18 @@ import dsim.scenarios.yaml.Tree;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** The values that an argument of an action takes in the requests of a workload. */
+/// The values that an argument of an action takes in the requests of a workload.
 sealed interface Argument {
 
-    /** A value, and how it is written; the text is empty if the argument is left out. */
+    /// A value, and how it is written; the text is empty if the argument is left out.
     record Choice(Object value, String yaml) {}
 
     Choice draw(Rng rng, LongSupplier unique);
 
-    /** The values to validate before a run: all, or the extremes. */
+    /// The values to validate before a run: all, or the extremes.
     ImmutableList<Choice> examples();
 
-    /** {@code {one-of: [a, b]}}, or a single value. */
+    /// `{one-of: [a, b]}`, or a single value.
     record OneOf(ImmutableList<Choice> examples) implements Argument {
         @Override
         public Choice draw(Rng rng, LongSupplier unique) {
@@ -30,7 +30,7 @@ sealed interface Argument {
         }
     }
 
-    /** {@code {unique: v}}: v1, v2, and so on. */
+    /// `{unique: v}`: v1, v2, and so on.
     record Unique(String prefix, Scalar<?> type) implements Argument {
         private static final long LARGEST = 9_999_999;
 
@@ -49,7 +49,7 @@ sealed interface Argument {
         }
     }
 
-    /** Reads an argument from an entry of the workload. */
+    /// Reads an argument from an entry of the workload.
     static Optional<Argument> read(Parameter<?> parameter, Tree.Mapping entry, Scope scope) {
         if (!(entry.value(parameter.name()).orElse(null) instanceof Tree.Mapping pattern)) {
             return parameter

@@ -9,14 +9,12 @@ import dsim.fault.Target;
 import dsim.scenarios.model.Group;
 import java.time.Duration;
 
-/** What a scenario says, before its run, about the nodes that cannot take a request. */
+/// What a scenario says, before its run, about the nodes that cannot take a request.
 public record PlannedOutages(ImmutableList<Group> groups, FaultSchedule faults) {
     public static final PlannedOutages NONE = new PlannedOutages(ImmutableList.of(), FaultSchedule.none());
 
-    /**
-     * Whether a node has started before a time, and has not crashed by then. A restarted node may not be ready yet, so
-     * it does not count.
-     */
+    /// Whether a node has started before a time, and has not crashed by then. A restarted node may not be ready yet, so
+    /// it does not count.
     boolean isRunning(Address node, Duration at) {
         for (Group group : groups) {
             Integer number = group.numbers().get(node);

@@ -17,11 +17,9 @@ import dsim.scenarios.yaml.Json;
 import dsim.scenarios.yaml.Tree;
 import java.util.Optional;
 
-/**
- * The {@code node:} of a request: nodes by name, {@code {pick: 2, of: n}} or {@code {one-of: [n1, n2]}}.
- *
- * @param count how many of the nodes are drawn
- */
+/// The `node:` of a request: nodes by name, `{pick: 2, of: n}` or `{one-of: [n1, n2]}`.
+///
+/// @param count how many of the nodes are drawn
 record Receivers(int count, ImmutableList<Address> nodes) {
     private static final Parameter<Integer> PICK =
             Parameter.of("pick", ValueTypes.count(1, Group.MOST), "number of nodes, drawn from the seed");

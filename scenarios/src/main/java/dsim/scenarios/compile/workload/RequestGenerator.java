@@ -20,13 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/**
- * Draws the requests of an entry of the workload.
- *
- * @param every the pause between requests; empty if there is one only
- * @param until the latest time of a request
- * @param receivers how many nodes get a request each time
- */
+/// Draws the requests of an entry of the workload.
+///
+/// @param every the pause between requests; empty if there is one only
+/// @param until the latest time of a request
+/// @param receivers how many nodes get a request each time
 record RequestGenerator<A extends Record>(
         ActionDefinition<A, ?> action,
         ImmutableMap<String, Argument> arguments,
@@ -62,7 +60,7 @@ record RequestGenerator<A extends Record>(
                 : rng.shuffled(nodes).subList(0, receivers);
     }
 
-    /** Pauses are whole milliseconds if both ends of their range are, so that a shrunk scenario is easy to read. */
+    /// Pauses are whole milliseconds if both ends of their range are, so that a shrunk scenario is easy to read.
     private ImmutableList<Duration> times(Duration first, Rng rng) {
         if (every.isEmpty()) {
             return ImmutableList.of(first);
@@ -98,11 +96,9 @@ record RequestGenerator<A extends Record>(
         return action.message().apply(ConfigSchema.of(action.arguments()).make(values));
     }
 
-    /**
-     * One of the messages.
-     *
-     * @throws IllegalArgumentException if the action rejects a combination of the arguments
-     */
+    /// One of the messages.
+    ///
+    /// @throws IllegalArgumentException if the action rejects a combination of the arguments
     Object validatedExample() {
         List<List<Choice>> combinations = Lists.cartesianProduct(
                 arguments.values().stream().map(Argument::examples).toList());
@@ -113,7 +109,7 @@ record RequestGenerator<A extends Record>(
                 .getFirst();
     }
 
-    /** The number of requests from a time on, with the mean pause. */
+    /// The number of requests from a time on, with the mean pause.
     double meanCount(Duration first) {
         return receivers
                 * every.map(pause -> 2.0

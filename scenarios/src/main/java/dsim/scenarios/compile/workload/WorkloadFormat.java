@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The format of an entry of {@code workload:}. The action defines some of the keys. */
+/// The format of an entry of `workload:`. The action defines some of the keys.
 public final class WorkloadFormat extends ValueType<PlannedAction> {
 
     private static final Parameter<Duration> AT = Parameter.of("at", new TimeType("an action"), "time of the request");
@@ -52,7 +52,7 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
     private static final RecordType<ImmutableList<Address>> FIRST_RUNNING =
             RecordType.of("{running: n}", Parameters.of(RUNNING), values -> values.get(RUNNING));
 
-    /** Only checks the form, because a substitute takes effect by replacing the value of {@code node}. */
+    /// Only checks the form, because a substitute takes effect by replacing the value of `node`.
     private static final ValueType<Tree> SUBSTITUTE = new ValueType<>("a node, or {running: GROUP}") {
         @Override
         public Optional<Tree> read(Tree tree, Scope scope) {
@@ -107,10 +107,8 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
         return COMMON.read(mapping, scope).flatMap(values -> resolve(values, delay, mapping, scope));
     }
 
-    /**
-     * How long a request waits for groups that have grown, and for a slow network. Requests must keep their order, so a
-     * request waits only if the last request could wait as long.
-     */
+    /// How long a request waits for groups that have grown, and for a slow network. Requests must keep their order, so
+    /// a request waits only if the last request could wait as long.
     private Duration delay(Tree.Mapping request, Scope scope) {
         Duration delay = Postponement.delayOfRequest(
                         Postponement.STARTS_BY.read(request, scope).flatMap(time -> time), outages.groups())
@@ -119,9 +117,7 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
         return scope.delayWithinRun(lastRequest, delay, request.place());
     }
 
-    /**
-     * Replaces a named receiver that is not running. If no other node runs either, the first of them gets the request.
-     */
+    /// Replaces a named receiver that is not running. If no other node runs either, the first of them gets the request.
     private void preferRunning(Tree.Mapping request, ImmutableList<Address> others, Duration at, Scope scope) {
         Predicate<Address> isRunning = node -> outages.isRunning(node, at);
         boolean isAbsent = request.text(NODE.name())
@@ -197,7 +193,7 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
                 scope);
     }
 
-    /** The latest time of a request. */
+    /// The latest time of a request.
     private static Optional<Duration> until(
             Duration at, Duration delay, Values repetition, Tree.Mapping mapping, Scope scope) {
         Optional<Duration> until = repetition.get(UNTIL).map(delay::plus);

@@ -35,18 +35,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/**
- * A table with a row for each student. The name of the folder is in the column "folder" or "student", or else in the
- * first. A value is a cell of the form {@code PATH=VALUE}, or one in a column that a path names.
- *
- * <p>dsim takes a row as the header if one of its cells is "folder", "student" or the name of a scenario's setting,
- * such as {@code nodes.p.python}. Upper and lower case do not matter. A student may have several rows. If their cells
- * conflict, the list is refused.
- *
- * @param students the names of the folders, in the order of the rows
- * @param values the overrides of each student
- * @param cells the other cells of each student, by the name of their column, or else by its number
- */
+/// A table with a row for each student. The name of the folder is in the column "folder" or "student", or else in the
+/// first. A value is a cell of the form `PATH=VALUE`, or one in a column that a path names.
+///
+/// dsim takes a row as the header if one of its cells is "folder", "student" or the name of a scenario's setting, such
+/// as `nodes.p.python`. Upper and lower case do not matter. A student may have several rows. If their cells conflict,
+/// the list is refused.
+///
+/// @param students the names of the folders, in the order of the rows
+/// @param values the overrides of each student
+/// @param cells the other cells of each student, by the name of their column, or else by its number
 public record ClassList(
         ImmutableSet<String> students,
         ImmutableListMultimap<String, String> values,
@@ -64,15 +62,13 @@ public record ClassList(
     private static final Pattern PATH =
             Pattern.compile("(?i:nodes|stop|network|faults|chaos|workload|expect)[.\\[][\\w.\\[\\]-]+");
 
-    /** A separator comes before a value or the name of a column, or else after the name of the first column. */
+    /// A separator comes before a value or the name of a column, or else after the name of the first column.
     private static final Pattern SEPARATOR = Pattern.compile("(?mi)^(?!#)(?:.*?([,;\t])[ \"]*(?:folder|student|" + VALUE
             + "|" + PATH + ")|[ \"]*(?:folder|student|" + OTHER_HEADING + ")[ \"]*([,;\t]))");
 
-    /**
-     * Reads a file.
-     *
-     * @throws UsageException if a cell after a value is none, since it may be the rest of that, or if cells conflict
-     */
+    /// Reads a file.
+    ///
+    /// @throws UsageException if a cell after a value is none, since it may be the rest of that, or if cells conflict
     public static ClassList read(Workspace workspace, String file) {
         try {
             return parse(new InputFile(workspace, file, MEBIBYTES, "expected a class list").text());
@@ -81,7 +77,7 @@ public record ClassList(
         }
     }
 
-    /** Unlike in other tables, {@code %} and {@code #} within a row are text. */
+    /// Unlike in other tables, `%` and `#` within a row are text.
     static ClassList parse(String text) {
         Matcher first = SEPARATOR.matcher(text);
         CsvReader.CsvReaderBuilder reader = CsvReader.builder()
@@ -106,7 +102,7 @@ public record ClassList(
                 ImmutableTable.copyOf(rows.cells));
     }
 
-    /** The rows that have been read. */
+    /// The rows that have been read.
     private static final class Rows {
 
         private final ListMultimap<String, String> values = LinkedListMultimap.create();
@@ -193,7 +189,7 @@ public record ClassList(
             }
         }
 
-        /** The keys of dsim are in lower case. A name that the teacher has chosen stays as it is. */
+        /// The keys of dsim are in lower case. A name that the teacher has chosen stays as it is.
         private static String inLowerCase(String path) {
             List<String> steps = new ArrayList<>();
             for (String step : Splitter.on('.').split(path)) {
@@ -208,12 +204,12 @@ public record ClassList(
                     && row.stream().noneMatch(cell -> cell.contains("="));
         }
 
-        /** Spreadsheets may leave out the empty cells at the end of a row. */
+        /// Spreadsheets may leave out the empty cells at the end of a row.
         private boolean isNamed(List<String> row) {
             return row.size() < header.size() && header.stream().anyMatch(PATH.asMatchPredicate());
         }
 
-        /** The column of the folder. If the row names no folder, another column may name the student. */
+        /// The column of the folder. If the row names no folder, another column may name the student.
         private int studentColumn(List<String> row) {
             IntStream others = IntStream.range(0, header.size())
                     .filter(i -> FOLDER.matcher(header.get(i)).matches()
@@ -230,7 +226,7 @@ public record ClassList(
         }
     }
 
-    /** This list with the groups in its paths spelled as in the scenario. */
+    /// This list with the groups in its paths spelled as in the scenario.
     public ClassList withGroups(Set<String> groups) {
         Multimap<String, String> spelled = Multimaps.transformValues(
                 values,
@@ -246,22 +242,22 @@ public record ClassList(
         return students.contains(composed(student));
     }
 
-    /** The overrides of a student; none if the list has no such row. */
+    /// The overrides of a student; none if the list has no such row.
     public ImmutableList<String> of(String student) {
         return values.get(composed(student));
     }
 
-    /** The other cells of a student. */
+    /// The other cells of a student.
     public ImmutableMap<String, String> cellsOf(String student) {
         return cells.row(composed(student));
     }
 
-    /** The students of the list who are not among these. */
+    /// The students of the list who are not among these.
     public Set<String> without(List<String> some) {
         return Sets.difference(students, ImmutableSet.copyOf(Lists.transform(some, ClassList::composed)));
     }
 
-    /** File systems and editors differ in how they encode accents. */
+    /// File systems and editors differ in how they encode accents.
     private static String composed(String name) {
         return Normalizer.normalize(name, Normalizer.Form.NFC);
     }

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The exports of learning platforms, which have many columns of numbers, and some rows that are no students. */
+/// The exports of learning platforms, which have many columns of numbers, and some rows that are no students.
 enum Gradebook {
     CANVAS(ImmutableList.of("student", "id", "section|sisuserid|sisloginid"), ImmutableList.of("sisuserid", "id")),
     BLACKBOARD(
@@ -18,12 +18,10 @@ enum Gradebook {
     private final ImmutableList<String> header;
     private final ImmutableList<String> numbers;
 
-    /**
-     * Describes an export by patterns for the names of its columns.
-     *
-     * @param header the columns that the export always has
-     * @param numbers the columns that may contain the student number, the best first
-     */
+    /// Describes an export by patterns for the names of its columns.
+    ///
+    /// @param header the columns that the export always has
+    /// @param numbers the columns that may contain the student number, the best first
     Gradebook(ImmutableList<String> header, ImmutableList<String> numbers) {
         this.header = header;
         this.numbers = numbers;
@@ -36,17 +34,15 @@ enum Gradebook {
                 .findFirst();
     }
 
-    /** The columns that may have the student number, the best first. */
+    /// The columns that may have the student number, the best first.
     List<Integer> numbers(DelimitedTable table) {
         return numbers.stream()
                 .flatMap(name -> table.columnsNamed(name).stream())
                 .toList();
     }
 
-    /**
-     * Whether a row is a student, not the possible points, the posting policy, or the account with which a teacher
-     * previews.
-     */
+    /// Whether a row is a student, not the possible points, the posting policy, or the account with which a teacher
+    /// previews.
     boolean isStudent(TableRow row) {
         return switch (this) {
             case CANVAS -> !row.cell(0).matches("|Points Possible|Student, Test|Test Student");

@@ -27,12 +27,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A table with a seed in each row, such as a class with its student numbers.
- *
- * @param names the other cells of each row, by seed
- * @param summary what was read and what was left out
- */
+/// A table with a seed in each row, such as a class with its student numbers.
+///
+/// @param names the other cells of each row, by seed
+/// @param summary what was read and what was left out
 public record StudentList(ImmutableMap<Seed, String> names, String summary) {
 
     private static final int MEBIBYTES = 16;
@@ -41,18 +39,16 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
     private static final TableKind KIND =
             new TableKind(row -> row.has(cell -> seed(cell).isPresent()), "seeds?|name|number|id|" + NUMBERS);
 
-    /** Brackets, and what makes a spreadsheet keep a number as text. */
+    /// Brackets, and what makes a spreadsheet keep a number as text.
     private static final CharMatcher WRAPPING = CharMatcher.anyOf("()='\"");
 
-    /** Running numbers, years and marks are shorter than student numbers. */
+    /// Running numbers, years and marks are shorter than student numbers.
     private static final int DIGITS_MIN = 5;
 
-    /**
-     * Reads a file.
-     *
-     * @param column the name or number of the column with the seeds
-     * @throws UsageException if a row has no seed or repeats one, or if several columns may be meant
-     */
+    /// Reads a file.
+    ///
+    /// @param column the name or number of the column with the seeds
+    /// @throws UsageException if a row has no seed or repeats one, or if several columns may be meant
     public static StudentList read(Workspace workspace, String file, Optional<String> column) {
         try {
             return parse(
@@ -111,7 +107,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
                         .anyMatch(row -> row.filled() > 1 && seeds(row).size() == row.filled());
     }
 
-    /** Long numbers, such as phone numbers, and beside them short ids that are no running numbers. */
+    /// Long numbers, such as phone numbers, and beside them short ids that are no running numbers.
     private static List<Integer> longOrNamed(DelimitedTable table) {
         List<Integer> found = new ArrayList<>(table.columnsOf(StudentList::isLong));
         List<Integer> named = table.columnsNamed("id|number");
@@ -124,7 +120,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
         return found;
     }
 
-    /** The first column for student numbers that has some. */
+    /// The first column for student numbers that has some.
     private static int column(DelimitedTable table, Gradebook book) {
         List<Integer> columns = book.numbers(table);
         return columns.stream()
@@ -135,7 +131,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
                 .orElse(columns.getFirst());
     }
 
-    /** The column that the first applicable rule selects. */
+    /// The column that the first applicable rule selects.
     private static Optional<Integer> column(DelimitedTable table) {
         return Stream.of(
                         table.columnsOf(cell -> cell.startsWith(PREFIX)),
@@ -161,7 +157,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
                 .toList();
     }
 
-    /** A seed, also as spreadsheets format whole numbers. A number that has lost digits to its exponent is none. */
+    /// A seed, also as spreadsheets format whole numbers. A number that has lost digits to its exponent is none.
     private static Optional<Seed> seed(String cell) {
         String whole = Ascii.toLowerCase(WRAPPING.trimFrom(cell)).replaceFirst("^su: ", PREFIX);
         if (whole.matches("[0-9]\\.[0-9]{1,19}e\\+?[0-9]{1,2}") && new BigDecimal(whole).scale() == 0) {
@@ -176,7 +172,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
         }
     }
 
-    /** The seeds with their text. */
+    /// The seeds with their text.
     public ImmutableMap<Seed, String> seeds() {
         return Maps.toMap(names.keySet(), Seed::text);
     }

@@ -24,21 +24,18 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Finds the causes of a failed or vacuous run by experiment. It leaves out faults as long as the {@link Symptom} stays,
- * and then tries to replace random loss by single lost messages. Users' programs are never rerun, because they are
- * slow.
- *
- * <p>If either of two disturbances is enough, the search tends to keep the later entry, which is the fault that the
- * user has added.
- *
- * <p>If the user has shortened the run, the first rerun tries the planned length. In each other rerun, the nodes, the
- * seed and the end stay the same, and a fault on a role such as {@code leader} hits the same node again. If the user
- * has changed the latency of a shipped scenario, one more rerun tries the shipped latency.
- */
+/// Finds the causes of a failed or vacuous run by experiment. It leaves out faults as long as the [Symptom] stays, and
+/// then tries to replace random loss by single lost messages. Users' programs are never rerun, because they are slow.
+///
+/// If either of two disturbances is enough, the search tends to keep the later entry, which is the fault that the user
+/// has added.
+///
+/// If the user has shortened the run, the first rerun tries the planned length. In each other rerun, the nodes, the
+/// seed and the end stay the same, and a fault on a role such as `leader` hits the same node again. If the user has
+/// changed the latency of a shipped scenario, one more rerun tries the shipped latency.
 final class CauseSearch {
 
-    /** More lost messages than this tell a reader no more than "the random loss". */
+    /// More lost messages than this tell a reader no more than "the random loss".
     private static final int MESSAGES_MAX = 4;
 
     private final RunResult run;
@@ -47,7 +44,7 @@ final class CauseSearch {
     private final Reruns reruns;
     private final Supplier<List<Disturbance>> lost = Suppliers.memoize(this::lostMessages);
 
-    /** A fault that had no effect stays in every rerun. */
+    /// A fault that had no effect stays in every rerun.
     private final List<Disturbance> fixed;
 
     CauseSearch(RunResult run, Symptom symptom, List<? extends TraceSink> listeners) {
@@ -59,12 +56,10 @@ final class CauseSearch {
         this.reruns = new Reruns(run, listeners);
     }
 
-    /**
-     * Searches for the causes.
-     *
-     * @param shipped the latency of the shipped scenario of the same name; another latency is a further suspect
-     * @param planned the whole scenario, if the user has chosen the end of the run
-     */
+    /// Searches for the causes.
+    ///
+    /// @param shipped the latency of the shipped scenario of the same name; another latency is a further suspect
+    /// @param planned the whole scenario, if the user has chosen the end of the run
     Causes causes(Optional<Latency> shipped, Optional<Scenario> planned) {
         OptionalLong passesAt = planned.map(this::passingEnd).orElseGet(OptionalLong::empty);
         List<Disturbance> suspects = new ArrayList<>(passesAt.isPresent() ? List.of() : reruns.disturbances());
@@ -98,10 +93,8 @@ final class CauseSearch {
                 reruns.count());
     }
 
-    /**
-     * The end of the planned run, if that run is longer, and passes a check that only the earlier end has kept from
-     * passing.
-     */
+    /// The end of the planned run, if that run is longer, and passes a check that only the earlier end has kept from
+    /// passing.
     private OptionalLong passingEnd(Scenario planned) {
         if (!(symptom instanceof Symptom.OfCheck open)
                 || !run.mayChangeLater(open.verdict())
@@ -123,11 +116,9 @@ final class CauseSearch {
         return BrokenAssumptions.byCauses(causes, rerun, Failure.at(failed.position(), rerun));
     }
 
-    /**
-     * Any failure of the same check takes the fewest reruns to find. If that failure is about other nodes, the
-     * remaining reruns look for the original failure. Its causes may include faults that only decide which node fails,
-     * so they are reduced once more.
-     */
+    /// Any failure of the same check takes the fewest reruns to find. If that failure is about other nodes, the
+    /// remaining reruns look for the original failure. Its causes may include faults that only decide which node fails,
+    /// so they are reduced once more.
     private Optional<ImmutableList<Disturbance>> search(List<Disturbance> suspects) {
         Optional<ImmutableList<Disturbance>> any = narrowed(suspects, this::isEnough);
         if (any.flatMap(this::otherVerdict).isEmpty()) {
@@ -157,7 +148,7 @@ final class CauseSearch {
                 || fault.line().armedAtNanos().orElse(Long.MAX_VALUE) <= failureNanos();
     }
 
-    /** The time from which nothing can change the symptom. A crash has its effect at once, or never. */
+    /// The time from which nothing can change the symptom. A crash has its effect at once, or never.
     private long failureNanos() {
         if (symptom instanceof Symptom.IdleFault idle
                 && idle.fault().entry().fault().kind().takesDown()) {
@@ -166,20 +157,16 @@ final class CauseSearch {
         return check.filter(verdict -> !verdict.holds()).map(Verdict::atNanos).orElse(run.virtualNanos());
     }
 
-    /**
-     * A part of the suspects that is enough, and from which no suspect can be left out; empty if the reruns have shown
-     * no such part.
-     */
+    /// A part of the suspects that is enough, and from which no suspect can be left out; empty if the reruns have shown
+    /// no such part.
     private Optional<ImmutableList<Disturbance>> fewest(
             List<Disturbance> suspects, Predicate<ImmutableList<Disturbance>> isEnough) {
         ImmutableList<Disturbance> fewest = ListMinimizer.minimal(suspects, isEnough);
         return isEnough.test(fewest) && !reruns.hasGivenUp() ? Optional.of(fewest) : Optional.empty();
     }
 
-    /**
-     * Replaces random loss by a few datagrams that the original run has lost. TCP repeats what is lost, so it offers no
-     * messages.
-     */
+    /// Replaces random loss by a few datagrams that the original run has lost. TCP repeats what is lost, so it offers
+    /// no messages.
     private Optional<ImmutableList<Disturbance>> withSingleMessages(
             List<Disturbance> causes, Predicate<ImmutableList<Disturbance>> isEnough) {
         List<Disturbance> others = new ArrayList<>(causes);

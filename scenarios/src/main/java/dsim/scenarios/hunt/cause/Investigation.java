@@ -14,11 +14,9 @@ import dsim.trace.TraceSink;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Lets a run {@linkplain CauseSearch search for its causes}.
- *
- * @param planned the whole scenario, if the user has chosen an earlier end. That end is then a suspect too.
- */
+/// Lets a run [search for its causes][CauseSearch].
+///
+/// @param planned the whole scenario, if the user has chosen an earlier end. That end is then a suspect too.
 public record Investigation(AlgorithmRegistry registry, Optional<Scenario> planned)
         implements SimulatedRun.CauseFinder {
 
@@ -37,7 +35,7 @@ public record Investigation(AlgorithmRegistry registry, Optional<Scenario> plann
         return shipped.scenario().map(scenario -> scenario.network().base().latency());
     }
 
-    /** Whether the run has failed, and has suspects that only {@code hunt} can sort out. */
+    /// Whether the run has failed, and has suspects that only `hunt` can sort out.
     public static boolean needsHunt(RunResult run) {
         return run.outcome() == Status.FAIL
                 && run.causes()

@@ -9,15 +9,13 @@ import dsim.fault.Target;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Replaces the roles in a fault by the nodes that the fault has hit. Without an earlier fault, {@code leader} could
- * mean another node.
- */
+/// Replaces the roles in a fault by the nodes that the fault has hit. Without an earlier fault, `leader` could mean
+/// another node.
 final class PinnedFaults {
 
     private PinnedFaults() {}
 
-    /** The fault with the names of its nodes; unchanged if it names them already, or has found no node. */
+    /// The fault with the names of its nodes; unchanged if it names them already, or has found no node.
     static FaultSchedule.Entry entryOf(FaultReport.Line line) {
         FaultSchedule.Entry entry = line.entry();
         List<ImmutableList<Address>> hit = line.parts().isEmpty() ? List.of(line.nodes()) : line.parts();

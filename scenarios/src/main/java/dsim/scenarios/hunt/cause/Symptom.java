@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The first reason why a run has not passed, in a form that can be recognized in another run of the same checks. */
+/// The first reason why a run has not passed, in a form that can be recognized in another run of the same checks.
 sealed interface Symptom {
 
     boolean showsIn(RunResult rerun);
 
-    /** A check has failed, or was not tested. Its node and its time may differ in a rerun. */
+    /// A check has failed, or was not tested. Its node and its time may differ in a rerun.
     record OfCheck(int position, Verdict verdict) implements Symptom {
 
         @Override
@@ -38,7 +38,7 @@ sealed interface Symptom {
         }
     }
 
-    /** A planned fault had no effect. */
+    /// A planned fault had no effect.
     record IdleFault(FaultReport.Line fault) implements Symptom {
 
         @Override
@@ -48,11 +48,9 @@ sealed interface Symptom {
         }
     }
 
-    /**
-     * Empty if the run has passed, or has reached the limit of events, or is vacuous only because its random faults
-     * have tested too little. An untested check that waits for a fault is no symptom, and neither is a restart or a
-     * heal without effect: every rerun without faults would show them.
-     */
+    /// Empty if the run has passed, or has reached the limit of events, or is vacuous only because its random faults
+    /// have tested too little. An untested check that waits for a fault is no symptom, and neither is a restart or a
+    /// heal without effect: every rerun without faults would show them.
     static Optional<Symptom> of(RunResult run) {
         if (run.outcome() == Status.PASS || EventLimit.isReached(run)) {
             return Optional.empty();

@@ -14,17 +14,15 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The deviations that a search may choose.
- *
- * <p>For a scenario with random faults, the search loses single messages if those faults include cuts or partitions, or
- * if the network has a loss rate. It gives single messages their longest latency, unless all latencies are constant.
- *
- * @param nodes that may crash or pause, and whose messages, sent or received, may be lost or slow
- * @param window in which deviations begin, and in which crashes, pauses and slow messages end
- * @param lasting the shortest and the longest duration of a fault
- * @param hasEarlyEnds whether a delay or a crash may end early, which counts as a further deviation
- */
+/// The deviations that a search may choose.
+///
+/// For a scenario with random faults, the search loses single messages if those faults include cuts or partitions, or
+/// if the network has a loss rate. It gives single messages their longest latency, unless all latencies are constant.
+///
+/// @param nodes that may crash or pause, and whose messages, sent or received, may be lost or slow
+/// @param window in which deviations begin, and in which crashes, pauses and slow messages end
+/// @param lasting the shortest and the longest duration of a fault
+/// @param hasEarlyEnds whether a delay or a crash may end early, which counts as a further deviation
 public record Bounds(
         ImmutableSet<Kind> kinds,
         ImmutableSet<Address> nodes,
@@ -32,14 +30,12 @@ public record Bounds(
         Range<Duration> lasting,
         boolean hasEarlyEnds) {
 
-    /** The end of the window of a run that stops when it is quiescent. */
+    /// The end of the window of a run that stops when it is quiescent.
     static final Duration ENDLESS = Duration.ofNanos(Long.MAX_VALUE);
 
     private static final Range<Duration> LASTING = new Range<>(Duration.ofMillis(50), Duration.ofSeconds(5));
 
-    /**
-     * The bounds that the {@code chaos:} of a scenario gives, or else the defaults, unless kinds or window are given.
-     */
+    /// The bounds that the `chaos:` of a scenario gives, or else the defaults, unless kinds or window are given.
     public static Bounds of(
             Scenario scenario,
             Optional<ImmutableList<Kind>> kinds,
@@ -77,7 +73,7 @@ public record Bounds(
         return kinds;
     }
 
-    /** The deviation that stands for a kind of random fault; empty if the search cannot place such a fault. */
+    /// The deviation that stands for a kind of random fault; empty if the search cannot place such a fault.
     private static Optional<Kind> counterpartOf(Chaos.Kind kind) {
         return switch (kind.faultKind().effect()) {
             case STOPS_NODES -> Optional.of(Kind.CRASH);

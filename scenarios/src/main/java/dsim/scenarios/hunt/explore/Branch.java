@@ -8,27 +8,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * A run in the tree of a search. A child deviates after the last choice of its parent. The run before that is
- * unchanged, so the names of its messages stay valid, and no set of deviations is tried in two orders.
- *
- * @param base the scenario without the deviations
- * @param last the position of the last choice
- */
+/// A run in the tree of a search. A child deviates after the last choice of its parent. The run before that is
+/// unchanged, so the names of its messages stay valid, and no set of deviations is tried in two orders.
+///
+/// @param base the scenario without the deviations
+/// @param last the position of the last choice
 record Branch(Scenario base, ImmutableList<Deviation> deviations, Position last) {
 
-    /** The order of the choices of one instant. */
+    /// The order of the choices of one instant.
     enum Phase {
         NODE,
         EARLY_END,
         SEND
     }
 
-    /**
-     * The place of a choice in a run.
-     *
-     * @param index of the node, of the deviation that ends early, or of the send
-     */
+    /// The place of a choice in a run.
+    ///
+    /// @param index of the node, of the deviation that ends early, or of the send
     record Position(long timeNanos, Phase phase, int index) {
 
         static final Position START = new Position(-1, Phase.NODE, 0);
@@ -42,7 +38,7 @@ record Branch(Scenario base, ImmutableList<Deviation> deviations, Position last)
         }
     }
 
-    /** A further deviation, or a shorter form of an earlier one. */
+    /// A further deviation, or a shorter form of an earlier one.
     record Choice(Position position, Deviation deviation) {}
 
     Branch child(Choice choice) {

@@ -17,16 +17,14 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.LongFunction;
 
-/**
- * Lists the choices that the events of a run offer after its last one.
- *
- * <p>The search also tries to end each fault at a moment that may expose a bug. For example, it restarts a crashed node
- * just after the node has missed a message. Ending a fault at a chosen moment counts as a second deviation, so it needs
- * at least {@code --bound 2}.
- */
+/// Lists the choices that the events of a run offer after its last one.
+///
+/// The search also tries to end each fault at a moment that may expose a bug. For example, it restarts a crashed node
+/// just after the node has missed a message. Ending a fault at a chosen moment counts as a second deviation, so it
+/// needs at least `--bound 2`.
 final class Choices implements TraceSink {
 
-    /** The most choices of a base run. */
+    /// The most choices of a base run.
     private static final int MOST = 200_000;
 
     private final Exploration exploration;
@@ -46,11 +44,9 @@ final class Choices implements TraceSink {
         this.shortestNanos = bounds.lasting().low().toNanos();
     }
 
-    /**
-     * The runs with one more choice, in the order of the events.
-     *
-     * @throws UnexplorableException if there are too many
-     */
+    /// The runs with one more choice, in the order of the events.
+    ///
+    /// @throws UnexplorableException if there are too many
     Iterator<Branch> children() {
         if (areTooMany()) {
             throw exploration.wrongWindow("the run offers more than " + Numbers.grouped(MOST)
@@ -129,7 +125,7 @@ final class Choices implements TraceSink {
         }
     }
 
-    /** Offers an early end of each delay of a message that is on its way to a node. */
+    /// Offers an early end of each delay of a message that is on its way to a node.
     private void offerArrival(long at, Address node) {
         for (int i = 0; bounds.hasEarlyEnds() && i < parent.deviations().size(); i++) {
             if (parent.deviations().get(i) instanceof Deviation.Delay delay
@@ -149,7 +145,7 @@ final class Choices implements TraceSink {
         }
     }
 
-    /** Offers an early end of the crash of a node that has missed a message. */
+    /// Offers an early end of the crash of a node that has missed a message.
     private void offerRestart(long at, Address node) {
         for (int i = 0; bounds.hasEarlyEnds() && i < parent.deviations().size(); i++) {
             if (parent.deviations().get(i) instanceof Deviation.Crash crash

@@ -11,21 +11,21 @@ import dsim.trace.MessageIdentity;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A difference from the base run. It is an ordinary fault, so that a scenario file can contain it. */
+/// A difference from the base run. It is an ordinary fault, so that a scenario file can contain it.
 public sealed interface Deviation {
 
     enum Kind {
-        /** A message has the longest latency of its link. */
+        /// A message has the longest latency of its link.
         LATE,
-        /** A message is delayed beyond that. */
+        /// A message is delayed beyond that.
         SLOW,
-        /** A message is lost. */
+        /// A message is lost.
         LOSS,
-        /** A node crashes and restarts. */
+        /// A node crashes and restarts.
         CRASH,
-        /** A node pauses and resumes. */
+        /// A node pauses and resumes.
         PAUSE,
-        /** A node crashes and stays down. */
+        /// A node crashes and stays down.
         STOP;
 
         @Override
@@ -34,13 +34,13 @@ public sealed interface Deviation {
         }
     }
 
-    /** When the message is sent or the node is affected. */
+    /// When the message is sent or the node is affected.
     long atNanos();
 
-    /** The fault. Its text is part of the digest, and so has to equal the text of the same fault in a file. */
+    /// The fault. Its text is part of the digest, and so has to equal the text of the same fault in a file.
     FaultSchedule.Entry entry();
 
-    /** A lost message. */
+    /// A lost message.
     record Lose(long atNanos, MessageIdentity message) implements Deviation {
         @Override
         public FaultSchedule.Entry entry() {
@@ -48,7 +48,7 @@ public sealed interface Deviation {
         }
     }
 
-    /** A delayed message. */
+    /// A delayed message.
     record Delay(long atNanos, MessageIdentity message, long byNanos) implements Deviation {
         @Override
         public FaultSchedule.Entry entry() {
@@ -58,11 +58,9 @@ public sealed interface Deviation {
         }
     }
 
-    /**
-     * A crash.
-     *
-     * @param forNanos 0 if the node stays down
-     */
+    /// A crash.
+    ///
+    /// @param forNanos 0 if the node stays down
     record Crash(long atNanos, Address node, long forNanos) implements Deviation {
         @Override
         public FaultSchedule.Entry entry() {
@@ -70,7 +68,7 @@ public sealed interface Deviation {
         }
     }
 
-    /** A pause. */
+    /// A pause.
     record Pause(long atNanos, Address node, long forNanos) implements Deviation {
         @Override
         public FaultSchedule.Entry entry() {

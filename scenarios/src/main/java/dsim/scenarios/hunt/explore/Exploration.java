@@ -12,12 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * A base run, and the bounds within which other runs deviate from it.
- *
- * <p>Deadlines count from the last fault. But with {@code --faults late} and a scenario without random faults, each
- * deadline starts at the event that its check names.
- */
+/// A base run, and the bounds within which other runs deviate from it.
+///
+/// Deadlines count from the last fault. But with `--faults late` and a scenario without random faults, each deadline
+/// starts at the event that its check names.
 public final class Exploration {
 
     private final Scenario written;
@@ -29,11 +27,9 @@ public final class Exploration {
     private final Scenario base;
     private final Map<Address, Integer> indexes = new LinkedHashMap<>();
 
-    /**
-     * Derives the base run from a valid scenario: no chaos, no random loss, the shortest latencies.
-     *
-     * @throws UnexplorableException if a latency has no upper bound
-     */
+    /// Derives the base run from a valid scenario: no chaos, no random loss, the shortest latencies.
+    ///
+    /// @throws UnexplorableException if a latency has no upper bound
     public Exploration(ParseResult reading, Bounds bounds) {
         ScenarioDraft file = reading.draft().orElseThrow();
         this.written = reading.orThrow();
@@ -48,9 +44,7 @@ public final class Exploration {
         base.nodes().forEach(node -> indexes.put(node, indexes.size()));
     }
 
-    /**
-     * Whether each {@code eventually} waits for the end of all faults. A late message is none: the network allows it.
-     */
+    /// Whether each `eventually` waits for the end of all faults. A late message is none: the network allows it.
     boolean countsFromCalm() {
         return written.chaos().isPresent() || !bounds.kinds().equals(ImmutableSet.of(Deviation.Kind.LATE));
     }
@@ -67,17 +61,17 @@ public final class Exploration {
         return links;
     }
 
-    /** The position of a node in the scenario; negative for any other address. */
+    /// The position of a node in the scenario; negative for any other address.
     int indexOf(Address node) {
         return indexes.getOrDefault(node, -1);
     }
 
-    /** The run without deviations. */
+    /// The run without deviations.
     Branch root(Seed seed) {
         return new Branch(base.withSeed(seed).withDrawnRequests(), ImmutableList.of(), Branch.Position.START);
     }
 
-    /** The scenario of a run, as a file has it. */
+    /// The scenario of a run, as a file has it.
     ScenarioDraft draftOf(Branch branch) {
         Stream<Tree> added =
                 branch.deviations().stream().map(deviation -> ScenarioDraft.entry(deviation.entry(), false));
@@ -85,12 +79,12 @@ public final class Exploration {
                 "faults", Stream.concat(draft.list("faults").stream(), added).toList());
     }
 
-    /** An error about the algorithms or programs. */
+    /// An error about the algorithms or programs.
     UnexplorableException wrongNodes(String sentence) {
         return new UnexplorableException(nodes, sentence);
     }
 
-    /** An error about the line that determines the window. */
+    /// An error about the line that determines the window.
     UnexplorableException wrongWindow(String sentence) {
         return new UnexplorableException(window, sentence);
     }

@@ -26,7 +26,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The report of a search: its failure, or else what it has covered and what not. */
+/// The report of a search: its failure, or else what it has covered and what not.
 public final class ExplorationReport {
 
     private final Exploration exploration;
@@ -35,7 +35,7 @@ public final class ExplorationReport {
     private final Search.Result result;
     private final Search.Level last;
 
-    /** The highest bound whose runs have all passed; -1 if there is none. */
+    /// The highest bound whose runs have all passed; -1 if there is none.
     private final int complete;
 
     public ExplorationReport(Exploration exploration, Search.Result result) {
@@ -47,12 +47,10 @@ public final class ExplorationReport {
         this.complete = last.deviations() - (result.isComplete() ? 0 : 1);
     }
 
-    /**
-     * The report.
-     *
-     * @param failure the sections about the failing scenario, if there is one
-     * @param isInterrupted whether Ctrl-C has ended the search or the shrinking
-     */
+    /// The report.
+    ///
+    /// @param failure the sections about the failing scenario, if there is one
+    /// @param isInterrupted whether Ctrl-C has ended the search or the shrinking
     public Document document(List<Section> failure, boolean isInterrupted) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.add(

@@ -15,20 +15,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The network of a scenario as a search sees it: a latency is a range, and random loss is left to deviations. */
+/// The network of a scenario as a search sees it: a latency is a range, and random loss is left to deviations.
 record Links(NetworkPlan network) {
 
-    /** The range for the default network, whose latency has no bound: from its median to its 99th percentile. */
+    /// The range for the default network, whose latency has no bound: from its median to its 99th percentile.
     private static final Range<Long> LAN_NANOS = new Range<>(250_000L, 1_000_000L);
 
-    /** The default link, and the link of each rule. */
+    /// The default link, and the link of each rule.
     Stream<Link> all() {
         return Stream.concat(
                 Stream.of(network.base()),
                 network.rules().stream().map(rule -> rule.change().of(network.base())));
     }
 
-    /** The distinct ranges of latencies. */
+    /// The distinct ranges of latencies.
     List<Range<Long>> latenciesNanos() {
         return all().flatMap(link -> range(link.latency()).stream()).distinct().toList();
     }
@@ -37,16 +37,14 @@ record Links(NetworkPlan network) {
         return all().map(Link::loss).anyMatch(Links::isRandom);
     }
 
-    /** The shortest and the longest latency from one node to another. */
+    /// The shortest and the longest latency from one node to another.
     Range<Long> latencyNanos(Address from, Address to) {
         return range(network.link(from, to).latency()).orElseThrow();
     }
 
-    /**
-     * Gives each link its shortest latency, and removes random loss.
-     *
-     * @throws UnexplorableException if a latency has no upper bound
-     */
+    /// Gives each link its shortest latency, and removes random loss.
+    ///
+    /// @throws UnexplorableException if a latency has no upper bound
     ScenarioDraft pin(ScenarioDraft written) {
         Tree base = written.get("network").orElseGet(() -> ScenarioDraft.value("{}"));
         ScenarioDraft draft =

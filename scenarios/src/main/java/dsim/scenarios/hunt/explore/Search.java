@@ -25,21 +25,17 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/**
- * Tries the runs with 0, 1, 2, ... deviations until one fails: iterative deepening, which stores neither runs nor
- * states. The calling thread walks the tree, and workers run its leaves. Results count in the order of the walk,
- * whatever the number of workers.
- */
+/// Tries the runs with 0, 1, 2, ... deviations until one fails: iterative deepening, which stores neither runs nor
+/// states. The calling thread walks the tree, and workers run its leaves. Results count in the order of the walk,
+/// whatever the number of workers.
 public final class Search {
 
     private static final int BATCH = 32;
 
-    /**
-     * The runs with the same number of deviations.
-     *
-     * @param undecided how many of them passed although a check was never decided
-     * @param vacuous how many of the others had a fault without an effect
-     */
+    /// The runs with the same number of deviations.
+    ///
+    /// @param undecided how many of them passed although a check was never decided
+    /// @param vacuous how many of the others had a fault without an effect
     public record Level(int deviations, long runs, long undecided, long vacuous) {
 
         private Level plus(Run run) {
@@ -51,15 +47,13 @@ public final class Search {
         }
     }
 
-    /** A scenario that fails with a seed. */
+    /// A scenario that fails with a seed.
     public record Found(ScenarioDraft draft, Seed seed) {}
 
-    /**
-     * The result of a search.
-     *
-     * @param levels by their number of deviations; the last has no runs if the tree ends above it
-     * @param isComplete whether all runs of the last level have passed; the runs of earlier levels always have
-     */
+    /// The result of a search.
+    ///
+    /// @param levels by their number of deviations; the last has no runs if the tree ends above it
+    /// @param isComplete whether all runs of the last level have passed; the runs of earlier levels always have
     public record Result(
             ImmutableList<Seed> seeds, ImmutableList<Level> levels, boolean isComplete, Optional<Found> found) {}
 
@@ -76,25 +70,21 @@ public final class Search {
     private long batchesBegun;
     private long batchesCounted;
 
-    /**
-     * Prepares a single search.
-     *
-     * @param seeds each has its own base run
-     * @param isOver whether to end early; called from several threads
-     */
+    /// Prepares a single search.
+    ///
+    /// @param seeds each has its own base run
+    /// @param isOver whether to end early; called from several threads
     public Search(Exploration exploration, ImmutableList<Seed> seeds, BooleanSupplier isOver) {
         this.exploration = exploration;
         this.seeds = seeds;
         this.isOver = isOver;
     }
 
-    /**
-     * Searches.
-     *
-     * @param bound the most deviations of a run
-     * @param progress receives the current level as it grows
-     * @throws UnexplorableException if the base run offers no deviation or too many, or does not repeat
-     */
+    /// Searches.
+    ///
+    /// @param bound the most deviations of a run
+    /// @param progress receives the current level as it grows
+    /// @throws UnexplorableException if the base run offers no deviation or too many, or does not repeat
     public Result run(int bound, int jobs, Consumer<Level> progress) {
         requireRepeatable();
         List<Level> levels = new ArrayList<>();
@@ -110,7 +100,7 @@ public final class Search {
         return new Result(seeds, ImmutableList.copyOf(levels), goesOn(), found);
     }
 
-    /** A deviation is placed in the run of its parent, so that run has to be the same each time. */
+    /// A deviation is placed in the run of its parent, so that run has to be the same each time.
     private void requireRepeatable() {
         Branch base = exploration.root(seeds.getFirst());
         Optional<String> first = evaluate(base, new StopCheck()).map(RunResult::digest);
@@ -145,7 +135,7 @@ public final class Search {
                 });
     }
 
-    /** The runs with a number of deviations, depth first. Their ancestors run again as they are needed. */
+    /// The runs with a number of deviations, depth first. Their ancestors run again as they are needed.
     Iterator<Branch> branches(int deviations) {
         return deviations == 0
                 ? Iterators.transform(seeds.iterator(), exploration::root)
@@ -159,7 +149,7 @@ public final class Search {
                 : Collections.emptyIterator();
     }
 
-    /** Runs a batch up to its first failure. */
+    /// Runs a batch up to its first failure.
     private List<Run> check(Batch batch) {
         List<Run> runs = new ArrayList<>();
         for (Branch branch : batch.branches()) {
@@ -186,7 +176,7 @@ public final class Search {
         }
     }
 
-    /** The result of a run; empty if the search is stopped. */
+    /// The result of a run; empty if the search is stopped.
     private Optional<RunResult> evaluate(Branch branch, TraceSink... sinks) {
         if (stops()) {
             return Optional.empty();
@@ -202,7 +192,7 @@ public final class Search {
         return isStopped;
     }
 
-    /** Ends a long run when the search is over. */
+    /// Ends a long run when the search is over.
     private final class StopCheck implements TraceSink {
 
         private static final int EVERY = 128;

@@ -5,7 +5,7 @@ import dsim.scenarios.yaml.DiagnosticFormatter;
 import dsim.scenarios.yaml.Tree;
 import java.util.List;
 
-/** Thrown if a scenario is valid, but cannot be explored. The message shows the line to change. */
+/// Thrown if a scenario is valid, but cannot be explored. The message shows the line to change.
 public final class UnexplorableException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

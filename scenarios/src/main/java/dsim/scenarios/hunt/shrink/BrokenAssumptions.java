@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the assumptions of algorithms that the faults of a run have broken before a check failed. */
+/// Finds the assumptions of algorithms that the faults of a run have broken before a check failed.
 public final class BrokenAssumptions {
 
     private final Scenario scenario;
@@ -56,10 +56,8 @@ public final class BrokenAssumptions {
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    /**
-     * The broken assumptions as clauses, such as {@code no message is lost}, by the names of the algorithms. The
-     * excused kinds of faults break none.
-     */
+    /// The broken assumptions as clauses, such as `no message is lost`, by the names of the algorithms. The excused
+    /// kinds of faults break none.
     static ImmutableSetMultimap<String, String> of(RunResult result, Failure failure, Set<FaultKind> excused) {
         ImmutableSetMultimap.Builder<String, String> broken = ImmutableSetMultimap.builder();
         for (Assumptions each : Assumptions.of(result.scenario().groups())) {
@@ -72,7 +70,7 @@ public final class BrokenAssumptions {
         return broken.build();
     }
 
-    /** As {@link #of}, but only for lost messages, and only for the algorithm whose own node has failed its check. */
+    /// As [#of], but only for lost messages, and only for the algorithm whose own node has failed its check.
     static ImmutableSetMultimap<String, String> byLoss(RunResult result, Failure failure) {
         ImmutableSetMultimap.Builder<String, String> broken = ImmutableSetMultimap.builder();
         for (Assumptions each : Assumptions.of(result.scenario().groups())) {
@@ -93,7 +91,7 @@ public final class BrokenAssumptions {
                                 && fault.line().affected() > 0);
     }
 
-    /** The assumptions of a server do not excuse a user's client that gives up after one lost message. */
+    /// The assumptions of a server do not excuse a user's client that gives up after one lost message.
     private boolean hasFailedItself() {
         boolean isOwnNode = failure.nodes().isEmpty()
                 ? scenario.algorithms().size() == 1
@@ -101,7 +99,7 @@ public final class BrokenAssumptions {
         return isOwnNode && failed.stream().allMatch(assumptions::isJudgedBy);
     }
 
-    /** The assumption to name for the causes of a failure, given the rerun that had only these causes. */
+    /// The assumption to name for the causes of a failure, given the rerun that had only these causes.
     public static Optional<Causes.Assumption> byCauses(List<Disturbance> causes, RunResult rerun, Failure failure) {
         return Assumptions.of(rerun.scenario().groups()).stream()
                 .map(each -> new BrokenAssumptions(each, rerun, failure))
@@ -112,10 +110,8 @@ public final class BrokenAssumptions {
                 .findFirst();
     }
 
-    /**
-     * A scenario may compare two algorithms. The assumptions of one algorithm do not excuse a failed check of the
-     * other.
-     */
+    /// A scenario may compare two algorithms. The assumptions of one algorithm do not excuse a failed check of the
+    /// other.
     private boolean isConcerned() {
         if (FailureStory.isException(failure.check())) {
             return nodes.stream().map(Address::toString).anyMatch(failure.nodes()::contains);
@@ -125,7 +121,7 @@ public final class BrokenAssumptions {
                         .anyMatch(fault -> !Collections.disjoint(fault.line().nodes(), nodes));
     }
 
-    /** Crashes come last, because a lab's own crash often only sets the stage for the fault that the user has added. */
+    /// Crashes come last, because a lab's own crash often only sets the stage for the fault that the user has added.
     private Stream<String> brokenBy(List<Disturbance> causes) {
         Stream<String> byNoise = causes.stream()
                 .filter(Noise.class::isInstance)
@@ -149,7 +145,7 @@ public final class BrokenAssumptions {
                 .map(Quorum::clause);
     }
 
-    /** For each node that was running when the check failed, the running nodes from which no partition separated it. */
+    /// For each node that was running when the check failed, the running nodes from which no partition separated it.
     private List<ImmutableSet<Address>> connectedAtFailure() {
         Set<Address> running = new LinkedHashSet<>(nodes);
         List<FaultPeriod> partitions = new ArrayList<>();
@@ -180,7 +176,7 @@ public final class BrokenAssumptions {
         return failed.stream().anyMatch(claim -> Survivors.awaited(claim).isPresent());
     }
 
-    /** An algorithm that declares a {@link Tolerance} promises to reach its goal only after a cut has ended. */
+    /// An algorithm that declares a [Tolerance] promises to reach its goal only after a cut has ended.
     private Optional<String> brokenByEndlessCut(FaultPeriod fault) {
         boolean isBroken = fault.kind().cuts()
                 && fault.to() == FaultPeriod.NEVER
@@ -214,7 +210,7 @@ public final class BrokenAssumptions {
                 .map(repair -> "a crashed node stays down for " + ValueTypes.text(repair));
     }
 
-    /** The time that a fault may add to a request and its answer. */
+    /// The time that a fault may add to a request and its answer.
     private static Duration longestWait(FaultSchedule.Entry entry) {
         Fault fault = entry.fault();
         return switch (fault.kind().scope()) {
@@ -225,7 +221,7 @@ public final class BrokenAssumptions {
         };
     }
 
-    /** The number of nodes that are down at a time, or that have restarted so recently that the repair is not over. */
+    /// The number of nodes that are down at a time, or that have restarted so recently that the repair is not over.
     private long downAt(long nanos) {
         long repair = assumptions.tolerance().repair().toNanos();
         return faults.stream()

@@ -20,11 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Keeps the cause of a failure while its scenario shrinks. A scenario is calm without its faults, the loss and
- * duplicates of its network, and the variations of its programs. If the original passes when it is calm, a smaller one
- * has to pass too; otherwise it may fail just because a node is missing.
- */
+/// Keeps the cause of a failure while its scenario shrinks. A scenario is calm without its faults, the loss and
+/// duplicates of its network, and the variations of its programs. If the original passes when it is calm, a smaller one
+/// has to pass too; otherwise it may fail just because a node is missing.
 final class Cause {
 
     private static final String FAULTS = "faults";
@@ -33,19 +31,19 @@ final class Cause {
     private final Scenario original;
     private final TraceSink events;
 
-    /** The failed checks of the calm scenarios, by their texts. */
+    /// The failed checks of the calm scenarios, by their texts.
     private final Map<String, Optional<ImmutableSet<String>>> failed = new HashMap<>();
 
-    /** How many of the first faults remain in a calm scenario, since the check expects their effect. */
+    /// How many of the first faults remain in a calm scenario, since the check expects their effect.
     private final int setting;
 
-    /** The faults whose effect the check may be waiting for, as text. Without them it would fail for another reason. */
+    /// The faults whose effect the check may be waiting for, as text. Without them it would fail for another reason.
     private final ImmutableList<String> awaited;
 
     private final ImmutableSet<String> failedAnyway;
     private final boolean isKnown;
 
-    /** The events of the original run, or of its calm version if faults have silenced a part of the original. */
+    /// The events of the original run, or of its calm version if faults have silenced a part of the original.
     private long usualEvents;
 
     Cause(ScenarioShrinker.Failing first, TraceSink events) {
@@ -65,10 +63,8 @@ final class Cause {
         this.isKnown = !failedAnyway.contains(check);
     }
 
-    /**
-     * How many of the first faults have to stay. A checker is written for the planned ones, and may be unfair with
-     * others.
-     */
+    /// How many of the first faults have to stay. A checker is written for the planned ones, and may be unfair with
+    /// others.
     private static int awaited(ScenarioShrinker.Failing first, boolean passesWithoutFaults) {
         if (!passesWithoutFaults && waits(first)) {
             return first.plannedFaults() > 0 ? first.plannedFaults() : Integer.MAX_VALUE;
@@ -76,10 +72,8 @@ final class Cause {
         return first.failure().isOfChecker(first.result()) ? first.plannedFaults() : 0;
     }
 
-    /**
-     * Whether the failed check asks for something that only the scenario's author knows the occasion of, such as a
-     * line.
-     */
+    /// Whether the failed check asks for something that only the scenario's author knows the occasion of, such as a
+    /// line.
     private static boolean waits(ScenarioShrinker.Failing failing) {
         return failing.failure().claimIn(failing.result()).stream()
                 .anyMatch(claim -> claim instanceof ExpectationSpec.Sometimes
@@ -96,7 +90,7 @@ final class Cause {
         return faults(candidate).containsAll(awaited);
     }
 
-    /** Whether the check passes in the calm original. */
+    /// Whether the check passes in the calm original.
     boolean isKnown() {
         return isKnown;
     }
@@ -108,7 +102,7 @@ final class Cause {
                         .isPresent();
     }
 
-    /** A listener that stops the run of a smaller scenario if it has far more events than the original. */
+    /// A listener that stops the run of a smaller scenario if it has far more events than the original.
     EventBudget budget() {
         return EventBudget.farAbove(usualEvents);
     }
@@ -119,10 +113,8 @@ final class Cause {
         return run;
     }
 
-    /**
-     * The checks that fail in the calm scenario, or that an exception cuts short; empty if the calm scenario cannot be
-     * run.
-     */
+    /// The checks that fail in the calm scenario, or that an exception cuts short; empty if the calm scenario cannot be
+    /// run.
     private Optional<ImmutableSet<String>> failedWhenCalm(
             ScenarioDraft draft, int faults, Function<Scenario, RunResult> run) {
         ScenarioDraft calm = calm(draft, faults);
@@ -142,7 +134,7 @@ final class Cause {
                 .withList(FAULTS, draft.list(FAULTS).stream().limit(faults).toList()));
     }
 
-    /** A scenario without the random loss and duplicates of its network. */
+    /// A scenario without the random loss and duplicates of its network.
     static ScenarioDraft withoutNoise(ScenarioDraft draft) {
         ScenarioDraft calm = draft;
         List<Tree> links = draft.get("network", "links")

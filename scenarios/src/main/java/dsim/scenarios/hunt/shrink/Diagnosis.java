@@ -18,28 +18,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Helps to tell a bug from a limit. Actors declare what they tolerate, so their failure names the broken assumptions.
- * dsim cannot know what a program promises, so its failure names the kinds of random faults that it needs.
- */
+/// Helps to tell a bug from a limit. Actors declare what they tolerate, so their failure names the broken assumptions.
+/// dsim cannot know what a program promises, so its failure names the kinds of random faults that it needs.
 public record Diagnosis(Optional<Chaos> chaos, ScenarioShrinker.Failing smallest) {
 
     private static final int CLAUSES_MAX = 2;
 
-    /** The diagnosis of a shrunk failure. Without random faults, there is one only if a lost message excuses it. */
+    /// The diagnosis of a shrunk failure. Without random faults, there is one only if a lost message excuses it.
     public static Optional<Diagnosis> of(Optional<Chaos> chaos, ScenarioShrinker.Failing smallest) {
         return Optional.of(new Diagnosis(chaos, smallest))
                 .filter(it -> chaos.isPresent() || !it.broken().isEmpty());
     }
 
-    /** Planned faults excuse nothing, because the scenario's author expects the algorithm to survive them. */
+    /// Planned faults excuse nothing, because the scenario's author expects the algorithm to survive them.
     private ImmutableSetMultimap<String, String> broken() {
         return chaos.stream().allMatch(Chaos::keepsToAssumptions)
                 ? BrokenAssumptions.byLoss(smallest.result(), smallest.failure())
                 : BrokenAssumptions.of(smallest.result(), smallest.failure(), ImmutableSet.of());
     }
 
-    /** The sentences for the short answer, and the same facts for JSON. */
+    /// The sentences for the short answer, and the same facts for JSON.
     public ImmutableList<Section> sections() {
         ImmutableSetMultimap<String, String> broken = broken();
         Map<String, ?> fields = ImmutableMap.of(
@@ -84,13 +82,13 @@ public record Diagnosis(Optional<Chaos> chaos, ScenarioShrinker.Failing smallest
                 .isPresent();
     }
 
-    /** The kinds without which the failure went away, unless later steps have managed to remove them. */
+    /// The kinds without which the failure went away, unless later steps have managed to remove them.
     private Stream<FaultKind> needed() {
         return smallest.needed().stream()
                 .filter(kind -> remaining(kind).findAny().isPresent());
     }
 
-    /** The remaining faults of a kind, including the faults of single messages that have replaced them. */
+    /// The remaining faults of a kind, including the faults of single messages that have replaced them.
     private Stream<FaultReport.Line> remaining(FaultKind kind) {
         return smallest.result().ledger().lines().stream().filter(fault -> {
             FaultKind now = fault.entry().fault().kind();
@@ -99,10 +97,8 @@ public record Diagnosis(Optional<Chaos> chaos, ScenarioShrinker.Failing smallest
         });
     }
 
-    /**
-     * The kinds for a hunt among programs that looks past this failure; empty if no needed kind is known, or if no
-     * other kind is left.
-     */
+    /// The kinds for a hunt among programs that looks past this failure; empty if no needed kind is known, or if no
+    /// other kind is left.
     public ImmutableList<FaultKind> otherKinds() {
         return needed().limit(smallest.result().scenario().hasPrograms() ? 1 : 0)
                 .flatMap(harshest -> chaos.stream()
@@ -112,9 +108,7 @@ public record Diagnosis(Optional<Chaos> chaos, ScenarioShrinker.Failing smallest
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /**
-     * Whether a kind of fault can do what the failure needs, so that the next hunt would only find this failure again.
-     */
+    /// Whether a kind of fault can do what the failure needs, so that the next hunt would only find this failure again.
     private boolean mayReplace(FaultKind kind, FaultKind needed) {
         boolean needsOnlyLoss = needed == FaultKind.LOSS
                 || remaining(needed).allMatch(fault -> fault.entry().fault().kind() == FaultKind.LOSE);

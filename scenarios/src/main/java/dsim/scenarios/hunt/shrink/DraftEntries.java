@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads and writes the faults and actions of a draft, for the steps of shrinking. */
+/// Reads and writes the faults and actions of a draft, for the steps of shrinking.
 final class DraftEntries {
 
     static final String FAULTS = "faults";
     static final String WORKLOAD = "workload";
 
-    /** Shrinking writes times in whole milliseconds. */
+    /// Shrinking writes times in whole milliseconds.
     static final long MILLI = 1_000_000;
 
     private DraftEntries() {}
@@ -42,7 +42,7 @@ final class DraftEntries {
         return Lists.transform(nodes, Address::host);
     }
 
-    /** Nodes as a scenario names them: {@code p1} or {@code [p1, p2]}. */
+    /// Nodes as a scenario names them: `p1` or `[p1, p2]`.
     static String target(List<Address> nodes) {
         return nodes.size() == 1 ? nodes.getFirst().host() : names(nodes).toString();
     }

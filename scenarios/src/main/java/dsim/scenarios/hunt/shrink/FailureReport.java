@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The part of a report that shows a failing scenario. */
+/// The part of a report that shows a failing scenario.
 public final class FailureReport {
 
     private static final int EXPLANATION_MAX = 440;
@@ -31,17 +31,15 @@ public final class FailureReport {
 
     private FailureReport() {}
 
-    /**
-     * The sections about a scenario that fails, as far as they are known without another run.
-     *
-     * @param file where it is written
-     */
+    /// The sections about a scenario that fails, as far as they are known without another run.
+    ///
+    /// @param file where it is written
     public static ImmutableList<Section> brief(ScenarioDraft draft, Failure failure, String file) {
         return ImmutableList.of(
                 facts(failure), listing(draft, file), Answer.of(sentence(failure), "The scenario is in " + file + "."));
     }
 
-    /** The failure as data. Readers get a sentence. */
+    /// The failure as data. Readers get a sentence.
     private static Facts facts(Failure failure) {
         return Facts.of(
                 "failure",
@@ -58,19 +56,17 @@ public final class FailureReport {
                 draft.text().lines().collect(ImmutableList.toImmutableList()));
     }
 
-    /** The failure in one sentence, which is short enough for a screen. */
+    /// The failure in one sentence, which is short enough for a screen.
     public static String sentence(Failure failure) {
         return "The check '" + failure.check() + "' fails at " + RunText.time(failure.atNanos()) + ": "
                 + Ascii.truncate(failure.explanation(), EXPLANATION_MAX, "...") + ".";
     }
 
-    /**
-     * All sections about a scenario that fails, with a choice of its variations.
-     *
-     * @param file where the scenario is written
-     * @param neighbour the file with the scenario that passes without the last fault
-     * @param mayMatter chooses the variations that the short answer explains
-     */
+    /// All sections about a scenario that fails, with a choice of its variations.
+    ///
+    /// @param file where the scenario is written
+    /// @param neighbour the file with the scenario that passes without the last fault
+    /// @param mayMatter chooses the variations that the short answer explains
     public static ImmutableList<Section> sections(
             ScenarioShrinker.Failing smallest,
             String file,
@@ -117,7 +113,7 @@ public final class FailureReport {
         return names.isEmpty() ? "" : "Shrinking has removed " + WordList.of(names) + ".";
     }
 
-    /** The trail as lines, for the JSON field {@code events}. Readers see it as a table. */
+    /// The trail as lines, for the JSON field `events`. Readers see it as a table.
     private static Listing events(ScenarioShrinker.Failing smallest) {
         Table trail = (Table) FailureStory.in(smallest.result()).getFirst();
         return new Listing(

@@ -23,10 +23,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The steps of shrinking that remove faults, and give the remaining faults fixed nodes and times. */
+/// The steps of shrinking that remove faults, and give the remaining faults fixed nodes and times.
 record FewerFaults(Candidates search) {
 
-    /** The kinds of random faults, beginning with the kinds that the fewest programs promise to survive. */
+    /// The kinds of random faults, beginning with the kinds that the fewest programs promise to survive.
     private static final ImmutableList<FaultKind> HARSHEST_FIRST = Stream.concat(
                     Stream.of(
                             FaultKind.POWER_LOSS, FaultKind.CRASH, FaultKind.CLOCK, FaultKind.PARTITION, FaultKind.CUT),
@@ -34,7 +34,7 @@ record FewerFaults(Candidates search) {
             .distinct()
             .collect(ImmutableList.toImmutableList());
 
-    /** Tries to do without each kind of random fault, so that the needed kinds are known after a few runs. */
+    /// Tries to do without each kind of random fault, so that the needed kinds are known after a few runs.
     void removeKinds(List<FaultSchedule.Entry> planned) {
         Set<String> ofPlan = ImmutableSet.copyOf(Lists.transform(planned, DraftEntries::identity));
         for (FaultKind kind : HARSHEST_FIRST) {
@@ -46,7 +46,7 @@ record FewerFaults(Candidates search) {
         }
     }
 
-    /** Removes some faults if the failure does not need them. This takes no run if there is no such fault. */
+    /// Removes some faults if the failure does not need them. This takes no run if there is no such fault.
     boolean failsWithout(Predicate<FaultSchedule.Entry> isRemoved) {
         ImmutableList<Tree> written = search.best().draft().list(FAULTS);
         List<Tree> left = IntStream.range(0, written.size())
@@ -57,7 +57,7 @@ record FewerFaults(Candidates search) {
                 || search.fails(search.best().draft().withList(FAULTS, left));
     }
 
-    /** A crash and its restart, or a cut and its heal, can only go together. */
+    /// A crash and its restart, or a cut and its heal, can only go together.
     void removeEndedFaults() {
         ImmutableList<FaultSchedule.Entry> all = search.faults();
         for (int i = 0; i < all.size(); i++) {
@@ -76,7 +76,7 @@ record FewerFaults(Candidates search) {
                 && search.best().result().scenario().claims().stream().anyMatch(ExpectationSpec::hasDeadlineBeforeCalm);
     }
 
-    /** The key {@code random} means nothing once no planned fault is left, unless it moves a deadline. */
+    /// The key `random` means nothing once no planned fault is left, unless it moves a deadline.
     void unmarkRandomFaults() {
         if (!search.faults().isEmpty()
                 && search.faults().stream().allMatch(FaultSchedule.Entry::isRandom)
@@ -87,12 +87,10 @@ record FewerFaults(Candidates search) {
         }
     }
 
-    /**
-     * Any of the drawn faults may be idle, but the remaining faults of nodes should keep their effects. A fault of the
-     * network may miss the messages of a corrected program, and must not make its run vacuous. Neither must an idle
-     * fault that remains, for example because it starts a deadline. The kinds of faults that the user has allowed to be
-     * idle keep their mark.
-     */
+    /// Any of the drawn faults may be idle, but the remaining faults of nodes should keep their effects. A fault of the
+    /// network may miss the messages of a corrected program, and must not make its run vacuous. Neither must an idle
+    /// fault that remains, for example because it starts a deadline. The kinds of faults that the user has allowed to
+    /// be idle keep their mark.
     void demandEffects(List<FaultSchedule.Entry> planned) {
         ScenarioDraft draft = search.best().draft();
         for (int i = 0; i < search.faults().size(); i++) {
@@ -112,7 +110,7 @@ record FewerFaults(Candidates search) {
         }
     }
 
-    /** Replaces roles and random choices by the names of the nodes that a fault has affected. */
+    /// Replaces roles and random choices by the names of the nodes that a fault has affected.
     void nameNodes() {
         for (int i = 0; i < search.best().draft().list(FAULTS).size(); i++) {
             FaultReport.Line effect = search.best().result().ledger().lines().get(i);
@@ -137,10 +135,8 @@ record FewerFaults(Candidates search) {
                         && !partition.blocks().stream().allMatch(Target.Nodes.class::isInstance));
     }
 
-    /**
-     * Lets a fault that waits begin at the next full millisecond instead. A fault that needs the exact step goes on
-     * waiting.
-     */
+    /// Lets a fault that waits begin at the next full millisecond instead. A fault that needs the exact step goes on
+    /// waiting.
     void fixTimes() {
         for (int i = 0; i < search.best().draft().list(FAULTS).size(); i++) {
             FaultReport.Line effect = search.best().result().ledger().lines().get(i);

@@ -12,7 +12,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Topology;
 import dsim.scenarios.run.RunResult;
 
-/** The step of shrinking that removes nodes and the requests of clients. */
+/// The step of shrinking that removes nodes and the requests of clients.
 record FewerNodes(Candidates search) {
 
     void shrink() {
@@ -40,10 +40,8 @@ record FewerNodes(Candidates search) {
                                 ImmutableSet.copyOf(Sets.difference(names, ImmutableSet.copyOf(left))))));
     }
 
-    /**
-     * The scenario does not say which nodes and input an algorithm needs. Without a known cause, only a check that
-     * objects to what has happened, and not to what is missing, can do with less.
-     */
+    /// The scenario does not say which nodes and input an algorithm needs. Without a known cause, only a check that
+    /// objects to what has happened, and not to what is missing, can do with less.
     private boolean mayRemoveParticipants() {
         RunResult result = search.best().result();
         return search.isCauseKnown()
@@ -51,7 +49,7 @@ record FewerNodes(Candidates search) {
                 || search.best().failure().isOfSafety(result);
     }
 
-    /** Without a known cause, each group remains. */
+    /// Without a known cause, each group remains.
     private boolean failsWithFewerNodes(ScenarioDraft candidate) {
         Scenario before = search.best().result().scenario();
         boolean isComplete = search.isCauseKnown()
@@ -60,7 +58,7 @@ record FewerNodes(Candidates search) {
         return isComplete && search.fails(candidate);
     }
 
-    /** Sends each request of a client to as few nodes as possible. */
+    /// Sends each request of a client to as few nodes as possible.
     private void nameClients() {
         for (int i = 0; i < search.best().draft().list(WORKLOAD).size(); i++) {
             String path = WORKLOAD + "[" + i + "].node";

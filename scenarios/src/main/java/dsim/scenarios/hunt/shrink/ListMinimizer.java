@@ -5,30 +5,23 @@ import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * Delta debugging: finds a small part of a list that still has a property.
- *
- * <p>Source: A. Zeller, R. Hildebrandt, <i>Simplifying and Isolating Failure-Inducing Input</i>, IEEE Trans. Software
- * Engineering 28(2), 2002, without the step that tries the parts alone.
- */
+/// Delta debugging: finds a small part of a list that still has a property.
+///
+/// Source: A. Zeller, R. Hildebrandt, _Simplifying and Isolating Failure-Inducing Input_, IEEE Trans. Software
+/// Engineering 28(2), 2002, without the step that tries the parts alone.
 public final class ListMinimizer {
 
     private ListMinimizer() {}
 
-    /**
-     * A part from which no single element can be removed.
-     *
-     * @param items have the property
-     * @param isEnough whether a part has it
-     */
+    /// A part from which no single element can be removed.
+    ///
+    /// @param items have the property
+    /// @param isEnough whether a part has it
     public static <T> ImmutableList<T> minimal(List<T> items, Predicate<ImmutableList<T>> isEnough) {
         return reduced(items, isEnough, Integer.MAX_VALUE);
     }
 
-    /**
-     * Like {@link #minimal}, but gives up once it has cut the list into a number of parts, and could remove none of
-     * them.
-     */
+    /// Like [#minimal], but gives up once it has cut the list into a number of parts, and could remove none of them.
     static <T> ImmutableList<T> reduced(List<T> items, Predicate<ImmutableList<T>> isEnough, int partsMax) {
         ImmutableList<T> kept = ImmutableList.copyOf(items);
         int size = Math.max(1, kept.size());

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Removes nodes from a scenario. The others keep their names, and with them their random numbers. */
+/// Removes nodes from a scenario. The others keep their names, and with them their random numbers.
 final class NodeRemoval {
 
     private static final Pattern MESSAGE = Pattern.compile("(\\S+)->(\\S+) \\w+#\\d+");
@@ -20,12 +20,10 @@ final class NodeRemoval {
 
     private NodeRemoval() {}
 
-    /**
-     * The draft without some nodes, and without the faults and actions that concern only them.
-     *
-     * @param groups of the draft
-     * @param removed the names of the nodes
-     */
+    /// The draft without some nodes, and without the faults and actions that concern only them.
+    ///
+    /// @param groups of the draft
+    /// @param removed the names of the nodes
     static ScenarioDraft without(ScenarioDraft draft, ImmutableList<Group> groups, Set<String> removed) {
         ScenarioDraft edited = draft;
         for (Group group : groups) {
@@ -68,7 +66,7 @@ final class NodeRemoval {
                 .with(path + ".without", without.isEmpty() ? "" : "[" + without + "]");
     }
 
-    /** A part of a scenario without the names of nodes; empty if nothing is left of it. */
+    /// A part of a scenario without the names of nodes; empty if nothing is left of it.
     private static Optional<Tree> without(Tree tree, Set<String> removed) {
         if (tree instanceof Tree.Leaf leaf) {
             Matcher message = MESSAGE.matcher(leaf.text());

@@ -6,15 +6,13 @@ import dsim.scenarios.run.RunResult;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Keeps shrinking from making a temporary fault permanent. If a server never restarts, every client fails, and the
- * saved scenario would no longer tell a wrong client from a mended one.
- */
+/// Keeps shrinking from making a temporary fault permanent. If a server never restarts, every client fails, and the
+/// saved scenario would no longer tell a wrong client from a mended one.
 final class PermanentFaults {
 
     private PermanentFaults() {}
 
-    /** Whether a smaller run leaves a fault in force that the run before had ended by that time. */
+    /// Whether a smaller run leaves a fault in force that the run before had ended by that time.
     static boolean areAddedBy(RunResult smaller, RunResult before) {
         long end = smaller.scenario().stop().at().map(Duration::toNanos).orElse(FaultPeriod.NEVER - 1);
         List<FaultSchedule.Entry> allowed = inForce(before, end);

@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The messages of a run with their identities and outcomes. */
+/// The messages of a run with their identities and outcomes.
 public final class SentMessages implements TraceSink {
 
-    /** A message that a link has dropped, either by chance or because the link was cut. */
+    /// A message that a link has dropped, either by chance or because the link was cut.
     public record Lost(MessageIdentity message, long sentAtNanos, boolean isCut) {
 
-        /** The fault that loses only this message. */
+        /// The fault that loses only this message.
         public FaultReport.Line asFault() {
             Fault lose = new Fault.LoseMessage(message);
             FaultSchedule.Entry entry =
@@ -31,7 +31,7 @@ public final class SentMessages implements TraceSink {
         }
     }
 
-    /** A message that has arrived. */
+    /// A message that has arrived.
     record Delivered(MessageIdentity message, long sentAtNanos, long latencyNanos) {}
 
     private record Sent(MessageIdentity message, long atNanos) {}
@@ -65,12 +65,12 @@ public final class SentMessages implements TraceSink {
         }
     }
 
-    /** The messages that links have dropped, oldest first. */
+    /// The messages that links have dropped, oldest first.
     public ImmutableList<Lost> lost() {
         return ImmutableList.copyOf(lost);
     }
 
-    /** The delivered messages, oldest first. */
+    /// The delivered messages, oldest first.
     ImmutableList<Delivered> delivered() {
         return ImmutableList.copyOf(delivered);
     }

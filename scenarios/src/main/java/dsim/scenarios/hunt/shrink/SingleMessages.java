@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The step of shrinking that replaces faults of the network by the loss or the delay of single messages. */
+/// The step of shrinking that replaces faults of the network by the loss or the delay of single messages.
 public record SingleMessages(Candidates search) {
 
     private static final int MESSAGES_MAX = 400;
 
-    /** How many more lost messages may replace the loss of the network, which can be any of thousands. */
+    /// How many more lost messages may replace the loss of the network, which can be any of thousands.
     private static final int OF_NETWORK = 6;
 
     void shrink() {
@@ -26,7 +26,7 @@ public record SingleMessages(Candidates search) {
         delaySingleMessages();
     }
 
-    /** Replaces faults that drop messages, and the loss of the network, by the loss of single messages. */
+    /// Replaces faults that drop messages, and the loss of the network, by the loss of single messages.
     private void loseSingleMessages() {
         ImmutableList<Tree> others = search.best().draft().list(FAULTS).stream()
                 .filter(fault -> !DraftEntries.kindOf(fault).dropsMessages())
@@ -48,7 +48,7 @@ public record SingleMessages(Candidates search) {
         }
     }
 
-    /** Replaces faults that slow messages by the delay of single ones. */
+    /// Replaces faults that slow messages by the delay of single ones.
     private void delaySingleMessages() {
         for (Tree fault : search.best().draft().list(FAULTS)) {
             Optional<Long> by = ((Tree.Mapping) fault).value("slow").flatMap(slow -> DraftEntries.duration(slow, "by"));
@@ -77,16 +77,14 @@ public record SingleMessages(Candidates search) {
         return messages;
     }
 
-    /** Keeps the replacement if few messages are enough. */
+    /// Keeps the replacement if few messages are enough.
     private void replace(ScenarioDraft draft, ImmutableList<Tree> others, ImmutableList<Tree> single, int most) {
         Predicate<ImmutableList<Tree>> areEnough =
                 some -> search.fails(draft.withList(FAULTS, ImmutableList.copyOf(Iterables.concat(others, some))));
         search.tryTogether(() -> fewest(single, areEnough, most).isPresent());
     }
 
-    /**
-     * The fewest messages that are enough; empty if even all messages are not enough, or if too many of them remain.
-     */
+    /// The fewest messages that are enough; empty if even all messages are not enough, or if too many of them remain.
     public static <T> Optional<ImmutableList<T>> fewest(
             List<T> messages, Predicate<ImmutableList<T>> areEnough, int most) {
         if (messages.size() > MESSAGES_MAX || !areEnough.test(ImmutableList.copyOf(messages))) {

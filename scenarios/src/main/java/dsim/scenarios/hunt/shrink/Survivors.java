@@ -19,13 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Keeps enough nodes for a correct program to recover from the faults. If only the crashed leader were left, no program
- * could elect another. Many protocols need a majority, so a majority of each group, and of the nodes that the failed
- * check judges, has to keep running. Each group also keeps a node that the faults have spared, because a mended client
- * may turn to that server. While the network is cut, it is unknown which nodes could still help each other, so all of
- * them stay.
- */
+/// Keeps enough nodes for a correct program to recover from the faults. If only the crashed leader were left, no
+/// program could elect another. Many protocols need a majority, so a majority of each group, and of the nodes that the
+/// failed check judges, has to keep running. Each group also keeps a node that the faults have spared, because a mended
+/// client may turn to that server. While the network is cut, it is unknown which nodes could still help each other, so
+/// all of them stay.
 final class Survivors {
 
     private static final ImmutableSet<String> LOSSES =
@@ -35,7 +33,7 @@ final class Survivors {
     private final Set<String> judged;
     private final Set<String> halted = new HashSet<>();
 
-    /** The nodes that were halted at some time, or at either end of a lost message. */
+    /// The nodes that were halted at some time, or at either end of a lost message.
     private final Set<String> hit = new HashSet<>();
 
     Survivors(Candidates search) {
@@ -49,7 +47,7 @@ final class Survivors {
         }
     }
 
-    /** The check of an expectation that fails if something does not happen. */
+    /// The check of an expectation that fails if something does not happen.
     static Optional<Check<?>> awaited(ExpectationSpec claim) {
         return claim.isOfSafety() ? Optional.empty() : claim.judgedCheck();
     }
@@ -76,7 +74,7 @@ final class Survivors {
         }
     }
 
-    /** Whether some remaining nodes are enough to recover by the time at which the check fails. */
+    /// Whether some remaining nodes are enough to recover by the time at which the check fails.
     boolean areAmong(List<String> left) {
         if (judged.isEmpty() || failing.result().scenario().faults().entries().isEmpty()) {
             return true;
@@ -90,7 +88,7 @@ final class Survivors {
                         && keepsRunning(1, Sets.difference(team, hit), left));
     }
 
-    /** Algorithms that declare their limits are kept within them by {@link BrokenAssumptions}. */
+    /// Algorithms that declare their limits are kept within them by [BrokenAssumptions].
     private boolean declaresLimits() {
         return failing.original().groups().stream()
                 .noneMatch(group -> group.algorithm()
@@ -104,7 +102,7 @@ final class Survivors {
                         && fault.isInForceAt(failing.failure().atNanos()));
     }
 
-    /** Whether so many nodes of a team are left running, or else all that were running before. */
+    /// Whether so many nodes of a team are left running, or else all that were running before.
     private boolean keepsRunning(int count, Set<String> team, List<String> left) {
         Set<String> running = Sets.difference(team, halted);
         return left.stream().filter(running::contains).count()

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lets the seed vary what a scenario leaves open about its programs, and finds the part of it that a failure needs. */
+/// Lets the seed vary what a scenario leaves open about its programs, and finds the part of it that a failure needs.
 public final class Variations {
 
     private static final ImmutableList<String> KINDS_OF_WRITES = ImmutableList.of("merged", "split");
@@ -37,13 +37,11 @@ public final class Variations {
 
     private static final String READS = "reads";
 
-    /**
-     * A race needs a few lines. If a failure needs each quarter of all lines, the switches only happen to shift its
-     * timing.
-     */
+    /// A race needs a few lines. If a failure needs each quarter of all lines, the switches only happen to shift its
+    /// timing.
     private static final int PARTS_OF_LINES_MAX = 4;
 
-    /** A key of a group. */
+    /// A key of a group.
     record Setting(String group, Variation variation) {
 
         Optional<Tree> in(ScenarioDraft draft) {
@@ -75,17 +73,15 @@ public final class Variations {
                 .toList();
     }
 
-    /** The scenario with each variation left to the seed, except where a group has the key already. */
+    /// The scenario with each variation left to the seed, except where a group has the key already.
     public static ScenarioDraft drawn(ParseResult reading) {
         return drawn(
                 reading.draft().orElseThrow(), reading.orThrow(), EnumSet.allOf(Variation.class), ImmutableSet.of());
     }
 
-    /**
-     * The draft of a scenario with some variations left to the seed.
-     *
-     * @param exempt the groups that do not vary, and that get the writes of others whole
-     */
+    /// The draft of a scenario with some variations left to the seed.
+    ///
+    /// @param exempt the groups that do not vary, and that get the writes of others whole
     public static ScenarioDraft drawn(
             ScenarioDraft plain, Scenario scenario, Set<Variation> variations, Set<String> exempt) {
         ScenarioDraft draft = plain;
@@ -104,7 +100,7 @@ public final class Variations {
         return draft;
     }
 
-    /** The draft of a scenario without any variation. */
+    /// The draft of a scenario without any variation.
     static ScenarioDraft without(ScenarioDraft draft, Scenario scenario) {
         return without(draft, settings(scenario));
     }
@@ -117,12 +113,10 @@ public final class Variations {
         return plain;
     }
 
-    /**
-     * Removes the variations that a failure does not need, and makes the others specific.
-     *
-     * @param best the smallest failing scenario so far
-     * @param fails tries a smaller one
-     */
+    /// Removes the variations that a failure does not need, and makes the others specific.
+    ///
+    /// @param best the smallest failing scenario so far
+    /// @param fails tries a smaller one
     static void shrink(Supplier<ScenarioShrinker.Failing> best, Predicate<ScenarioDraft> fails) {
         ScenarioDraft all = best.get().draft();
         List<Setting> given = settings(best.get().result().scenario()).stream()
@@ -156,7 +150,7 @@ public final class Variations {
                 + libraries.map(names -> ", in: " + FlowText.of(names)).orElse("") + "}";
     }
 
-    /** The lines at which threads of a group were stopped before the failure. */
+    /// The lines at which threads of a group were stopped before the failure.
     private static ImmutableList<String> switchLines(ScenarioShrinker.Failing failing, String group) {
         Scenario scenario = failing.result().scenario();
         List<Address> nodes = scenario.nodes(each -> each.name().equals(group)).toList();
@@ -171,12 +165,12 @@ public final class Variations {
         return ImmutableList.copyOf(lines);
     }
 
-    /** Whether a failing scenario splits or merges the writes of any group. */
+    /// Whether a failing scenario splits or merges the writes of any group.
     public static boolean changesWrites(ScenarioShrinker.Failing failing) {
         return ProgramSettings.anyIn(failing.result().scenario(), program -> program.varies(Variation.WRITES));
     }
 
-    /** The arguments of {@code --set} with which the writes of all groups arrive whole. */
+    /// The arguments of `--set` with which the writes of all groups arrive whole.
     public static List<String> wholeWrites(Scenario scenario) {
         return scenario.groups().stream()
                 .filter(Group::runsPrograms)
@@ -184,7 +178,7 @@ public final class Variations {
                 .toList();
     }
 
-    /** Explains each chosen variation of a failing scenario in one sentence, for all the groups that have it. */
+    /// Explains each chosen variation of a failing scenario in one sentence, for all the groups that have it.
     static ImmutableList<String> explained(ScenarioShrinker.Failing failing, Predicate<Variation> isChosen) {
         Map<String, Tree> values = new LinkedHashMap<>();
         ListMultimap<String, String> groups = ArrayListMultimap.create();

@@ -13,15 +13,13 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The step of shrinking that makes each fault shorter and weaker, and applies it to fewer nodes.
- *
- * @param best supplies the smallest failing scenario so far
- * @param fails runs a candidate, which becomes the smallest scenario if it fails alike
- */
+/// The step of shrinking that makes each fault shorter and weaker, and applies it to fewer nodes.
+///
+/// @param best supplies the smallest failing scenario so far
+/// @param fails runs a candidate, which becomes the smallest scenario if it fails alike
 record WeakerFaults(Supplier<ScenarioDraft> best, Predicate<ScenarioDraft> fails) {
 
-    /** Numbers that say how strong a fault is, with their units. */
+    /// Numbers that say how strong a fault is, with their units.
     private static final Pattern INTENSITY = Pattern.compile("(-?)([0-9]+)(%|ms|)");
 
     void shrink() {
@@ -41,7 +39,7 @@ record WeakerFaults(Supplier<ScenarioDraft> best, Predicate<ScenarioDraft> fails
         }
     }
 
-    /** Removes nodes from the lists of a fault. */
+    /// Removes nodes from the lists of a fault.
     private void removeNames(String path, Tree value) {
         if (value instanceof Tree.Mapping mapping) {
             mapping.entries().forEach((key, entry) -> removeNames(path + "." + key, entry.value()));
@@ -73,7 +71,7 @@ record WeakerFaults(Supplier<ScenarioDraft> best, Predicate<ScenarioDraft> fails
         }
     }
 
-    /** Two digits, whole milliseconds. */
+    /// Two digits, whole milliseconds.
     private static long rounded(long nanos) {
         long unit = MILLI;
         while (nanos / unit >= 100) {

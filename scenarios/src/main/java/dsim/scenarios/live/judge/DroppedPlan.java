@@ -19,11 +19,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/**
- * Judges a live run that has left out the workload and the faults of its scenario. To tell whether a check has only
- * missed this plan, the scenario is simulated with and without the plan. That happens only if a check has not passed,
- * or the nodes have been idle.
- */
+/// Judges a live run that has left out the workload and the faults of its scenario. To tell whether a check has only
+/// missed this plan, the scenario is simulated with and without the plan. That happens only if a check has not passed,
+/// or the nodes have been idle.
 final class DroppedPlan {
 
     private static final String ADVICE =
@@ -31,16 +29,16 @@ final class DroppedPlan {
 
     private final RunResult live;
 
-    /** Whether the algorithm has a role such as leader, which no node has ever taken. */
+    /// Whether the algorithm has a role such as leader, which no node has ever taken.
     private final boolean isRoleVacant;
 
-    /** The simulated runs; empty if the nodes talk to other programs. */
+    /// The simulated runs; empty if the nodes talk to other programs.
     private final Supplier<Optional<RunResult>> withPlan;
 
-    /** This simulation ends when the live run has ended. */
+    /// This simulation ends when the live run has ended.
     private final Supplier<Optional<RunResult>> withoutPlan;
 
-    /** This simulation runs to the end of the scenario. */
+    /// This simulation runs to the end of the scenario.
     private final Supplier<Optional<RunResult>> wholeWithoutPlan;
 
     private DroppedPlan(RunResult live, boolean hasRoles, Supplier<Optional<Scenario>> simulated) {
@@ -59,7 +57,7 @@ final class DroppedPlan {
         return scenario.withDrawnFaults().withFaults(FaultSchedule.none()).withWorkload(ImmutableList.of());
     }
 
-    /** The result, in which the checks that need the plan count as not tested and do not keep the run from passing. */
+    /// The result, in which the checks that need the plan count as not tested and do not keep the run from passing.
     static RunResult excuse(RunResult live, boolean hasRoles, Supplier<Optional<Scenario>> simulated) {
         return UntestedChecks.haveAllStarted(live) ? new DroppedPlan(live, hasRoles, simulated).result() : live;
     }
@@ -75,7 +73,7 @@ final class DroppedPlan {
                 : excused;
     }
 
-    /** The vacuous verdict of a run whose nodes have not even begun their work. */
+    /// The vacuous verdict of a run whose nodes have not even begun their work.
     private Optional<Verdict> idleness() {
         if (isRoleVacant) {
             String advice = neverWithoutPlan(run -> !run.roles().isEmpty())
@@ -101,7 +99,7 @@ final class DroppedPlan {
         return Verdict.of(name, true, new Judged(0, "node"), live.virtualNanos(), explanation);
     }
 
-    /** The idleness explains all untested checks, so its advice is given once, with the first of them. */
+    /// The idleness explains all untested checks, so its advice is given once, with the first of them.
     private static RunResult vacuous(RunResult excused, Verdict idle) {
         List<Verdict> verdicts = new ArrayList<>(excused.verdicts());
         verdicts.add(idle);
@@ -120,7 +118,7 @@ final class DroppedPlan {
                         .isPresent();
     }
 
-    /** Also true if the run was too short for any node to take the role. */
+    /// Also true if the run was too short for any node to take the role.
     private boolean needsPlanForRole() {
         return onlyWithPlan(run -> !run.roles().isEmpty());
     }
@@ -146,18 +144,15 @@ final class DroppedPlan {
                 && run.verdicts().get(check).holds();
     }
 
-    /**
-     * Whether something happens with the plan, while without the plan even a longer live run would wait for it in vain.
-     */
+    /// Whether something happens with the plan, while without the plan even a longer live run would wait for it in
+    /// vain.
     private boolean neverWithoutPlan(Predicate<RunResult> happens) {
         return withPlan.get().filter(happens).isPresent()
                 && wholeWithoutPlan.get().filter(happens).isEmpty();
     }
 
-    /**
-     * Whether something happens with the plan, but not without it. If that cannot be simulated, a workload may be the
-     * reason.
-     */
+    /// Whether something happens with the plan, but not without it. If that cannot be simulated, a workload may be the
+    /// reason.
     private boolean onlyWithPlan(Predicate<RunResult> happens) {
         return withoutPlan.get().filter(happens).isEmpty()
                 && withPlan.get()
@@ -165,7 +160,7 @@ final class DroppedPlan {
                         .orElse(!live.scenario().workload().isEmpty());
     }
 
-    /** A vacuous check may lack something else than the plan, such as a second node, so its own advice stays. */
+    /// A vacuous check may lack something else than the plan, such as a second node, so its own advice stays.
     private static Verdict untested(Verdict verdict) {
         return UntestedChecks.withoutFailure(verdict)
                 .advising(ADVICE

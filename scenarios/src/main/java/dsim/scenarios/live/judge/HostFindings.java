@@ -8,15 +8,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * What only the host of a live run can know, because no event shows it. The last line of a recording stores these
- * findings, so that the replay gives the same answer.
- *
- * @param cause the likely cause of the command's failure, without a full stop
- * @param reach whom the nodes have reached; empty if the command runs no peer
- * @param hasTroubleLasted whether peers were unreachable for long enough to deserve advice
- * @param delay the longest time by which the host was late for a timer
- */
+/// What only the host of a live run can know, because no event shows it. The last line of a recording stores these
+/// findings, so that the replay gives the same answer.
+///
+/// @param cause the likely cause of the command's failure, without a full stop
+/// @param reach whom the nodes have reached; empty if the command runs no peer
+/// @param hasTroubleLasted whether peers were unreachable for long enough to deserve advice
+/// @param delay the longest time by which the host was late for a timer
 public record HostFindings(
         Optional<String> cause,
         Optional<ReachedPeers> reach,
@@ -27,7 +25,7 @@ public record HostFindings(
     public static final HostFindings NONE =
             new HostFindings(Optional.empty(), Optional.empty(), false, Duration.ZERO, UnreadMessages.NONE);
 
-    /** A failure of the command, followed by its likely cause. */
+    /// A failure of the command, followed by its likely cause.
     public String explained(String failure) {
         return failure
                 + cause.map(text -> (failure.endsWith("?") ? " " : ". ") + text).orElse("");

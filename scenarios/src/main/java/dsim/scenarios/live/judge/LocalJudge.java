@@ -32,11 +32,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Evaluates a process that runs only some nodes of a scenario. The checks, metrics and reports of an algorithm assume
- * that they see every node, so only the count of election messages runs. The result says what the local nodes know and
- * whom they have heard. It fails only if an actor has thrown an exception.
- */
+/// Evaluates a process that runs only some nodes of a scenario. The checks, metrics and reports of an algorithm assume
+/// that they see every node, so only the count of election messages runs. The result says what the local nodes know and
+/// whom they have heard. It fails only if an actor has thrown an exception.
 final class LocalJudge implements TraceSink {
 
     private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(3).toNanos();
@@ -51,11 +49,9 @@ final class LocalJudge implements TraceSink {
     private final Optional<Metric> electionMessages;
     private Consumer<String> output = _ -> {};
 
-    /**
-     * Creates the judge of a scenario whose nodes have their simulated addresses.
-     *
-     * @param known the real addresses of the nodes by their simulated ones
-     */
+    /// Creates the judge of a scenario whose nodes have their simulated addresses.
+    ///
+    /// @param known the real addresses of the nodes by their simulated ones
     LocalJudge(LivePlan plan, Scenario scenario, ImmutableMap<Address, Address> known) {
         this.placement = plan.placement().orElseThrow();
         this.scenario = scenario;
@@ -69,7 +65,7 @@ final class LocalJudge implements TraceSink {
                 .findFirst();
     }
 
-    /** Raft lacks the metric, because the metric marks the algorithms that only elect. */
+    /// Raft lacks the metric, because the metric marks the algorithms that only elect.
     private static Optional<Metric> electionMessagesOf(AlgorithmDefinition<?, ?, ?> algorithm) {
         if (algorithm.config().equals(Raft.Config.class)) {
             return Optional.of(new ElectionMessages(
@@ -82,7 +78,7 @@ final class LocalJudge implements TraceSink {
                 .map(definition -> definition.metric().apply(new SharedAggregates()));
     }
 
-    /** An evaluator that knows no algorithm, so that it computes only the digest and the counts of every run. */
+    /// An evaluator that knows no algorithm, so that it computes only the digest and the counts of every run.
     RunEvaluator newEvaluator() {
         return new RunEvaluator(new Scenario(
                 scenario.name(),
@@ -108,10 +104,8 @@ final class LocalJudge implements TraceSink {
         host.at(0, () -> watchIsolation(host, false));
     }
 
-    /**
-     * Tells the user once, if two looks in a row find the nodes isolated. It needs a timer, because a client that has
-     * given up causes no events.
-     */
+    /// Tells the user once, if two looks in a row find the nodes isolated. It needs a timer, because a client that has
+    /// given up causes no events.
     private void watchIsolation(HostControl<?> host, boolean wasIsolated) {
         host.at(host.nanos() + LOOK_EVERY_NANOS, () -> {
             if (wasIsolated && traffic.isIsolated()) {
@@ -140,7 +134,7 @@ final class LocalJudge implements TraceSink {
         electionMessages.filter(count -> count.kinds().contains(event.kind())).ifPresent(count -> count.on(event));
     }
 
-    /** Why the process has achieved nothing, if it needs other processes and has heard none. */
+    /// Why the process has achieved nothing, if it needs other processes and has heard none.
     Optional<String> isolation() {
         if (!traffic.isIsolated()) {
             return Optional.empty();
@@ -155,7 +149,7 @@ final class LocalJudge implements TraceSink {
                         : traffic.isolation());
     }
 
-    /** Completes the result of {@link #newEvaluator}, whose only possible verdict is the exception of an actor. */
+    /// Completes the result of [#newEvaluator], whose only possible verdict is the exception of an actor.
     RunResult result(RunResult counted) {
         Stream<Verdict> untested = scenario.claims().stream()
                 .map(claim -> Verdict.of(

@@ -14,10 +14,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * Follows the requests that the nodes of a {@code Placement} really get, and reports the requests that were refused or
- * got no answer.
- */
+/// Follows the requests that the nodes of a `Placement` really get, and reports the requests that were refused or got
+/// no answer.
 final class LocalRequests implements TraceSink {
 
     private final Requests requests = new Requests();

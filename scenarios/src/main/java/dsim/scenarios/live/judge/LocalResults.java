@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Follows the nodes of this process, and tells the result of each node. */
+/// Follows the nodes of this process, and tells the result of each node.
 final class LocalResults implements TraceSink {
 
     private final Map<Address, AlgorithmDefinition<?, ?, ?>> algorithms = new LinkedHashMap<>();
     private final Scenario scenario;
     private final NodeTable nodes;
 
-    /** The results of the nodes that are up. */
+    /// The results of the nodes that are up.
     private final Map<Address, List<NodeResult>> results = new LinkedHashMap<>();
 
     LocalResults(Scenario scenario, Predicate<Address> isLocal) {
@@ -51,7 +51,7 @@ final class LocalResults implements TraceSink {
         return declared.isEmpty() ? List.of(new RoleResult(algorithm, scenario)) : declared;
     }
 
-    /** The results of the nodes, in the order of the scenario. */
+    /// The results of the nodes, in the order of the scenario.
     Answer answer() {
         return Answer.of(algorithms.keySet().stream().map(this::sentence).toArray(String[]::new));
     }

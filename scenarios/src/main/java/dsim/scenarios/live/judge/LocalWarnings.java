@@ -19,9 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Collects the warnings that the algorithms declare for the nodes of this process. A warning has no final full stop.
- */
+/// Collects the warnings that the algorithms declare for the nodes of this process. A warning has no final full stop.
 final class LocalWarnings implements TraceSink {
 
     private final ListMultimap<Address, LocalWarning> declaredByNode = ArrayListMultimap.create();
@@ -29,7 +27,7 @@ final class LocalWarnings implements TraceSink {
     private final Set<String> given = new LinkedHashSet<>();
     private Consumer<String> output = _ -> {};
 
-    /** Creates the warnings of a scenario whose nodes have their simulated addresses. */
+    /// Creates the warnings of a scenario whose nodes have their simulated addresses.
     LocalWarnings(Scenario scenario, Placement placement) {
         NodeTable nodes = NodeTable.of(scenario);
         for (Group group : scenario.groups()) {
@@ -50,7 +48,7 @@ final class LocalWarnings implements TraceSink {
                         group.name(), program.config(), nodes.groupsLike(group), nodes.identities(), scenario.seed()));
     }
 
-    /** Passes on each further warning when it arises. */
+    /// Passes on each further warning when it arises.
     void warnTo(Consumer<String> receiver) {
         output = receiver;
     }

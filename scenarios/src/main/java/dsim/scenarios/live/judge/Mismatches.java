@@ -27,14 +27,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Warns if the processes of a scenario do not fit together, and names the likely cause. A warning has no final full
- * stop.
- *
- * <p>A process warns at once about an unlisted sender, an unknown identity or unreadable messages. Elections ignore
- * such messages. In Bully and the ring, it also names a process with the other {@code --order}. Bully notices that
- * process only in the next election.
- */
+/// Warns if the processes of a scenario do not fit together, and names the likely cause. A warning has no final full
+/// stop.
+///
+/// A process warns at once about an unlisted sender, an unknown identity or unreadable messages. Elections ignore such
+/// messages. In Bully and the ring, it also names a process with the other `--order`. Bully notices that process only
+/// in the next election.
 final class Mismatches implements TraceSink {
 
     private static final int SHOWN_MAX = 3;
@@ -51,10 +49,8 @@ final class Mismatches implements TraceSink {
 
     private final ImmutableMap<Address, Address> known;
 
-    /**
-     * Whether every message of this scenario comes from a listed address. Clients, and many protocols on TCP, use other
-     * ports.
-     */
+    /// Whether every message of this scenario comes from a listed address. Clients, and many protocols on TCP, use
+    /// other ports.
     private final boolean areSendersListed;
 
     private final boolean usesDatagrams;
@@ -63,11 +59,9 @@ final class Mismatches implements TraceSink {
     private final Set<Address> withOtherIdentities = new HashSet<>();
     private Consumer<String> output = _ -> {};
 
-    /**
-     * Checks the addresses at once, and the messages as they arrive.
-     *
-     * @param known the real addresses of the nodes by their simulated ones
-     */
+    /// Checks the addresses at once, and the messages as they arrive.
+    ///
+    /// @param known the real addresses of the nodes by their simulated ones
     Mismatches(Placement placement, Scenario scenario, ImmutableMap<Address, Address> known) {
         this.known = known;
         this.usesDatagrams = !scenario.groups().stream().allMatch(LivePlan::usesTcp);
@@ -117,7 +111,7 @@ final class Mismatches implements TraceSink {
         return address.host().contains(":");
     }
 
-    /** Passes on the warnings so far, and each further warning when it arises. */
+    /// Passes on the warnings so far, and each further warning when it arises.
     void warnTo(Consumer<String> receiver) {
         output = receiver;
         warnings.values().forEach(receiver);
@@ -171,7 +165,7 @@ final class Mismatches implements TraceSink {
         }
     }
 
-    /** Whether a sender may belong to the same run, as far as its messages show. */
+    /// Whether a sender may belong to the same run, as far as its messages show.
     boolean fits(Address sender) {
         return (known.containsKey(sender) || !areSendersListed) && !withOtherIdentities.contains(sender);
     }

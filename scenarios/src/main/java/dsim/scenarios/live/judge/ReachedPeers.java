@@ -21,19 +21,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Whom a live peer has reached, and whether anybody has reached it. Nodes of the same run do not count as peers.
- *
- * @param known the number of peers that the nodes have heard of
- * @param reached how many of them have accepted a connection or sent a message
- * @param failures why connections to the other known peers could not be opened
- * @param causes the failures whose true cause is known; {@code failures} does not count them
- * @param silent how many of the other known peers have left messages unanswered for some time
- * @param wasReached whether another program has reached a node
- * @param isOverdue whether a reached peer should have connected back by now
- * @param arePeersLocal whether all known peers are on this machine, where no firewall or router is in the way
- * @param listen where the first node listens; port 0 if it only connects
- */
+/// Whom a live peer has reached, and whether anybody has reached it. Nodes of the same run do not count as peers.
+///
+/// @param known the number of peers that the nodes have heard of
+/// @param reached how many of them have accepted a connection or sent a message
+/// @param failures why connections to the other known peers could not be opened
+/// @param causes the failures whose true cause is known; `failures` does not count them
+/// @param silent how many of the other known peers have left messages unanswered for some time
+/// @param wasReached whether another program has reached a node
+/// @param isOverdue whether a reached peer should have connected back by now
+/// @param arePeersLocal whether all known peers are on this machine, where no firewall or router is in the way
+/// @param listen where the first node listens; port 0 if it only connects
 public record ReachedPeers(
         int known,
         int reached,
@@ -45,25 +43,21 @@ public record ReachedPeers(
         boolean arePeersLocal,
         Address listen) {
 
-    /**
-     * The counts, and what follows from them.
-     *
-     * @param withCause whether to add the likely cause of any trouble, and the next step
-     */
+    /// The counts, and what follows from them.
+    ///
+    /// @param withCause whether to add the likely cause of any trouble, and the next step
     public ImmutableList<String> sentences(boolean withCause) {
         return Answer.of(counts(), isolation(), withCause ? outgoingAdvice() : "", withCause ? incomingAdvice() : "")
                 .sentences();
     }
 
-    /** Whether a peer could not be reached, or should have connected back by now. */
+    /// Whether a peer could not be reached, or should have connected back by now.
     public boolean isTroubled() {
         return isBlocked() || (isOverdue && !wasReached);
     }
 
-    /**
-     * Lists of members keep the peers that have ended or moved, so a refusal is normal once the network is known to
-     * work. On loopback, a call in either direction shows that.
-     */
+    /// Lists of members keep the peers that have ended or moved, so a refusal is normal once the network is known to
+    /// work. On loopback, a call in either direction shows that.
     private boolean isBlocked() {
         boolean networkWorks = reached > 0 || (wasReached && ThisMachine.has(listen));
         return silent > 0
@@ -136,7 +130,7 @@ public record ReachedPeers(
                 + " their --dialect and, in an election, their --order.";
     }
 
-    /** The counts for JSON. */
+    /// The counts for JSON.
     public Facts facts() {
         return Facts.of(
                 "reach",
@@ -147,7 +141,7 @@ public record ReachedPeers(
                 new Fact("wasReached", "", wasReached));
     }
 
-    /** All components, for a recording. */
+    /// All components, for a recording.
     ImmutableMap<String, Object> json() {
         return ImmutableMap.of(
                 "known",

@@ -21,10 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Whom the nodes of a {@link Placement} have called and heard in other processes. This depends only on events, so a
- * replay finds the same.
- */
+/// Whom the nodes of a [Placement] have called and heard in other processes. This depends only on events, so a replay
+/// finds the same.
 final class RemoteTraffic implements TraceSink {
 
     private static final int CALLERS_MAX = 8;
@@ -36,19 +34,19 @@ final class RemoteTraffic implements TraceSink {
     private final Placement placement;
     private final Mismatches mismatches;
 
-    /** Whether the local nodes need another process even if they call nobody. */
+    /// Whether the local nodes need another process even if they call nobody.
     private final boolean needsPeers;
 
-    /** The real addresses of all nodes by their simulated ones. */
+    /// The real addresses of all nodes by their simulated ones.
     private final ImmutableMap<Address, Address> known;
 
     private final Set<Address> called = new HashSet<>();
     private final Set<Address> heard = new HashSet<>();
 
-    /** The hosts of senders without a listed address. Many protocols on TCP do not say which node calls. */
+    /// The hosts of senders without a listed address. Many protocols on TCP do not say which node calls.
     private final Set<String> callers = new TreeSet<>();
 
-    /** The messages on their way between local nodes. Their senders may be unnamed too, but are no other process. */
+    /// The messages on their way between local nodes. Their senders may be unnamed too, but are no other process.
     private final Multiset<Expected> expected = HashMultiset.create();
 
     private Optional<DisconnectCause.Kind> obstacle = Optional.empty();
@@ -116,25 +114,23 @@ final class RemoteTraffic implements TraceSink {
         }
     }
 
-    /** Whether the local nodes need other processes, and have heard no process of the same run. */
+    /// Whether the local nodes need other processes, and have heard no process of the same run.
     boolean isIsolated() {
         return (needsPeers || !called.isEmpty()) && heard.stream().noneMatch(mismatches::fits) && !hasFittingCaller;
     }
 
-    /**
-     * Whether anything but silence points to a mistake. Silence is normal while the other processes have not started.
-     */
+    /// Whether anything but silence points to a mistake. Silence is normal while the other processes have not started.
     boolean hasSymptom() {
         return !heard.isEmpty() || !callers.isEmpty() || hasUnread || obstacle.isPresent();
     }
 
-    /** Says that nobody was heard, without a full stop. */
+    /// Says that nobody was heard, without a full stop.
     String silence() {
         String calls = called.isEmpty() ? "" : " called " + String.join(", ", names(called)) + ", but";
         return placement.names() + calls + " heard nobody";
     }
 
-    /** The isolation and its likely cause, without the last full stop. */
+    /// The isolation and its likely cause, without the last full stop.
     String isolation() {
         if (!heard.isEmpty() || !callers.isEmpty()) {
             return placement.names()
@@ -162,7 +158,7 @@ final class RemoteTraffic implements TraceSink {
                         + START_OTHERS);
     }
 
-    /** Says who was heard. */
+    /// Says who was heard.
     String sentence() {
         List<String> senders = new ArrayList<>(names(heard));
         if (!callers.isEmpty()) {

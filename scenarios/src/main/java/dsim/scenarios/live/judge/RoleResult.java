@@ -10,9 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The roles that a node holds, judged by its own events alone. It is the result of an algorithm that declares no other.
- */
+/// The roles that a node holds, judged by its own events alone. It is the result of an algorithm that declares no
+/// other.
 final class RoleResult implements NodeResult {
 
     private final SharedAggregates aggregates;

@@ -12,27 +12,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The messages that the nodes of a live run could not read.
- *
- * @param examples the first different ones
- * @param advice what the user can try, without a full stop
- */
+/// The messages that the nodes of a live run could not read.
+///
+/// @param examples the first different ones
+/// @param advice what the user can try, without a full stop
 public record UnreadMessages(long count, ImmutableList<Example> examples, Optional<String> advice) {
 
     public static final UnreadMessages NONE = ofCount(0);
 
     private static final int EXAMPLES_MAX = 3;
 
-    /**
-     * One such message. All parts are printable.
-     *
-     * @param content the value of a pickle, or else the first bytes in quotation marks
-     * @param reason why the codec has refused it; empty if the codec gives no reason
-     */
+    /// One such message. All parts are printable.
+    ///
+    /// @param content the value of a pickle, or else the first bytes in quotation marks
+    /// @param reason why the codec has refused it; empty if the codec gives no reason
     public record Example(String from, String content, String reason) {
 
-        /** The content, followed by the reason. */
+        /// The content, followed by the reason.
         public String explained() {
             return reason.isEmpty() ? content : content + " (" + reason + ")";
         }
@@ -42,7 +38,7 @@ public record UnreadMessages(long count, ImmutableList<Example> examples, Option
         return new UnreadMessages(count, ImmutableList.of(), Optional.empty());
     }
 
-    /** Counts a further message. The first advice remains. */
+    /// Counts a further message. The first advice remains.
     public UnreadMessages with(Example message, Optional<String> itsAdvice) {
         boolean isShown = examples.size() < EXAMPLES_MAX
                 && examples.stream().noneMatch(known -> known.content.equals(message.content));
@@ -61,7 +57,7 @@ public record UnreadMessages(long count, ImmutableList<Example> examples, Option
         return sentences;
     }
 
-    /** The form of both recordings and JSON reports. */
+    /// The form of both recordings and JSON reports.
     public ImmutableMap<String, Object> json() {
         ImmutableMap.Builder<String, Object> json = ImmutableMap.builder();
         json.put("count", count);

@@ -16,22 +16,18 @@ import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/**
- * Excuses the vacuous checks of a live run that the user can do nothing about. Reports still list them as not tested.
- */
+/// Excuses the vacuous checks of a live run that the user can do nothing about. Reports still list them as not tested.
 public final class UntestedChecks {
 
     private UntestedChecks() {}
 
-    /**
-     * Excuses all vacuous checks. This is for a command such as {@code live arbitrage}, whose checks the user did not
-     * ask for.
-     */
+    /// Excuses all vacuous checks. This is for a command such as `live arbitrage`, whose checks the user did not ask
+    /// for.
     public static RunResult excuseAll(RunResult result) {
         return excuse(result, check -> result.verdicts().get(check).isVacuous(), verdict -> verdict.advising(""));
     }
 
-    /** Excuses the checks of metrics without samples, because only a simulation can measure some metrics. */
+    /// Excuses the checks of metrics without samples, because only a simulation can measure some metrics.
     static RunResult excuseMetrics(RunResult result) {
         return excuse(
                 result,
@@ -40,9 +36,7 @@ public final class UntestedChecks {
                         + (verdict.advice().isEmpty() ? "" : ". If it is vacuous there too: " + verdict.advice())));
     }
 
-    /**
-     * If the run ended before a planned fault, the checks that wait for a fault need more time, and not another fault.
-     */
+    /// If the run ended before a planned fault, the checks that wait for a fault need more time, and not another fault.
     static RunResult adviseMoreTime(RunResult result) {
         long lastFaultNanos = result.ledger().lines().stream()
                 .mapToLong(line -> line.entry().at().toNanos())
@@ -62,10 +56,8 @@ public final class UntestedChecks {
         return result.withVerdicts(result.outcome(), verdicts);
     }
 
-    /**
-     * The result of a truncated recording. A violation stands, but a check that waits for something may have passed
-     * later.
-     */
+    /// The result of a truncated recording. A violation stands, but a check that waits for something may have passed
+    /// later.
     public static RunResult ofBeginning(RunResult result) {
         return excuse(
                 result,
@@ -73,10 +65,8 @@ public final class UntestedChecks {
                 verdict -> withoutFailure(verdict).advising(""));
     }
 
-    /**
-     * The result of a run that could not carry out some planned faults, which is vacuous at best. A violation stands,
-     * but a check that waits for something may have needed these faults.
-     */
+    /// The result of a run that could not carry out some planned faults, which is vacuous at best. A violation stands,
+    /// but a check that waits for something may have needed these faults.
     static RunResult lackingFaults(RunResult result, List<FaultSchedule.Entry> faults) {
         ImmutableList<ExpectationSpec> claims = result.scenario().claims();
         RunResult excused = excuse(
@@ -95,7 +85,7 @@ public final class UntestedChecks {
         return excused.withVerdicts(excused.outcome() == Status.FAIL ? Status.FAIL : Status.VACUOUS, verdicts);
     }
 
-    /** Turns a failed verdict into a vacuous verdict. */
+    /// Turns a failed verdict into a vacuous verdict.
     static Verdict withoutFailure(Verdict verdict) {
         return verdict.holds()
                 ? verdict
@@ -109,7 +99,7 @@ public final class UntestedChecks {
                         Optional.empty());
     }
 
-    /** Whether a run has checks, and all of them are vacuous. */
+    /// Whether a run has checks, and all of them are vacuous.
     public static boolean hasTestedNothing(RunResult result) {
         return !result.verdicts().isEmpty() && result.verdicts().stream().allMatch(Verdict::isVacuous);
     }
@@ -119,7 +109,7 @@ public final class UntestedChecks {
                 && result.scenario().claims().get(check).limitedMetric().isPresent();
     }
 
-    /** A run that ended before all nodes had started was simply too short, and has no excuse. */
+    /// A run that ended before all nodes had started was simply too short, and has no excuse.
     static boolean haveAllStarted(RunResult result) {
         return result.scenario().nodesStartingAfter(Duration.ofNanos(result.virtualNanos())) == 0;
     }
@@ -132,10 +122,8 @@ public final class UntestedChecks {
                         .isPresent();
     }
 
-    /**
-     * Replaces the excused verdicts among those that have not passed. The other verdicts and the faults decide the
-     * outcome.
-     */
+    /// Replaces the excused verdicts among those that have not passed. The other verdicts and the faults decide the
+    /// outcome.
     static RunResult excuse(RunResult result, IntPredicate isExcused, UnaryOperator<Verdict> untested) {
         ImmutableList.Builder<Verdict> verdicts = ImmutableList.builder();
         boolean hasFailed = false;

@@ -26,10 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The file of {@code --addresses}, which has a line {@code NODE HOST:PORT} for each node that listens. Host names are
- * replaced by their IP addresses, because actors compare the listed addresses with the senders of messages.
- */
+/// The file of `--addresses`, which has a line `NODE HOST:PORT` for each node that listens. Host names are replaced by
+/// their IP addresses, because actors compare the listed addresses with the senders of messages.
 public final class AddressFile {
 
     private static final int FIRST_EXAMPLE_PORT = 7001;
@@ -46,11 +44,9 @@ public final class AddressFile {
         this.nodes = nodes(scenario, _ -> true);
     }
 
-    /**
-     * Reads a file, and looks up its host names.
-     *
-     * @throws IllegalArgumentException if the file is invalid; the message names the line
-     */
+    /// Reads a file, and looks up its host names.
+    ///
+    /// @throws IllegalArgumentException if the file is invalid; the message names the line
     public static AddressFile parse(String name, String text, Scenario scenario) {
         AddressFile file = new AddressFile(name, scenario);
         List<String> lines = text.lines().toList();
@@ -70,7 +66,7 @@ public final class AddressFile {
         return file;
     }
 
-    /** The lines of a file that places all nodes on this machine. */
+    /// The lines of a file that places all nodes on this machine.
     public static ImmutableList<String> example(Scenario scenario) {
         return Streams.mapWithIndex(
                         nodes(scenario, LivePlan::listens).stream(),
@@ -78,7 +74,7 @@ public final class AddressFile {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** The plan of the process that runs these nodes. Its counters begin at the time of its start. */
+    /// The plan of the process that runs these nodes. Its counters begin at the time of its start.
     public LivePlan applyTo(LivePlan plan, ImmutableSet<String> local, Instant start) {
         boolean hasOthers = !local.containsAll(nodes);
         long processBase = hasOthers ? ChronoUnit.NANOS.between(Instant.EPOCH, start) : 0;

@@ -28,18 +28,16 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * A live run as data, complete enough to create the same actors in another process.
- *
- * @param name of the scenario
- * @param definition the scenario with all defaults. Parameters that name a node may be {@code HOST:PORT}. Of the
- *     clocks, only the offsets can have an effect
- * @param listen the listen addresses by node name; port 0 selects a free port. The default is {@code 127.0.0.1:0}
- * @param isAsPlanned whether the run sends the workload, injects the faults, and gives the clocks their offsets
- * @param hasNetwork whether the datagrams between the nodes pass through the scenario's network
- * @param placement present if this process runs only some nodes; {@code listen} then contains the addresses of the
- *     other nodes too
- */
+/// A live run as data, complete enough to create the same actors in another process.
+///
+/// @param name of the scenario
+/// @param definition the scenario with all defaults. Parameters that name a node may be `HOST:PORT`. Of the clocks,
+///     only the offsets can have an effect
+/// @param listen the listen addresses by node name; port 0 selects a free port. The default is `127.0.0.1:0`
+/// @param isAsPlanned whether the run sends the workload, injects the faults, and gives the clocks their offsets
+/// @param hasNetwork whether the datagrams between the nodes pass through the scenario's network
+/// @param placement present if this process runs only some nodes; `listen` then contains the addresses of the other
+///     nodes too
 public record LivePlan(
         String name,
         String definition,
@@ -50,11 +48,9 @@ public record LivePlan(
 
     private static final Address LOOPBACK = Address.of("127.0.0.1", 0);
 
-    /**
-     * The plan of a scenario that a {@linkplain ScenarioReader#live live reader} has compiled.
-     *
-     * @throws IllegalArgumentException if the scenario has errors; the message lists all of them
-     */
+    /// The plan of a scenario that a [live reader][ScenarioReader#live] has compiled.
+    ///
+    /// @throws IllegalArgumentException if the scenario has errors; the message lists all of them
     public static LivePlan of(ParseResult reading) {
         return new LivePlan(
                 reading.orThrow().name(),
@@ -65,31 +61,31 @@ public record LivePlan(
                 Optional.empty());
     }
 
-    /** Whether a scenario has clocks that only a run {@link #asPlanned} sets ahead or behind. */
+    /// Whether a scenario has clocks that only a run [#asPlanned] sets ahead or behind.
     public static boolean hasClockOffsets(Scenario scenario) {
         return scenario.groups().stream()
                 .map(group -> group.clock().offset())
                 .anyMatch(offset -> !offset.low().isZero() || !offset.high().isZero());
     }
 
-    /** Whether a scenario has events that only a run {@link #asPlanned} carries out. */
+    /// Whether a scenario has events that only a run [#asPlanned] carries out.
     public static boolean hasFaultsOrWorkload(Scenario scenario) {
         return !scenario.workload().isEmpty()
                 || !scenario.faults().entries().isEmpty()
                 || scenario.chaos().isPresent();
     }
 
-    /** A copy whose run sends the workload and injects the faults. */
+    /// A copy whose run sends the workload and injects the faults.
     public LivePlan asPlanned() {
         return new LivePlan(name, definition, listen, true, hasNetwork, placement);
     }
 
-    /** A copy whose datagrams get the loss, the latency and the duplicates of the scenario's network. */
+    /// A copy whose datagrams get the loss, the latency and the duplicates of the scenario's network.
     public LivePlan withNetwork() {
         return new LivePlan(name, definition, listen, isAsPlanned, true, placement);
     }
 
-    /** Whether a scenario has faults that only a run {@link #withNetwork} can inject. */
+    /// Whether a scenario has faults that only a run [#withNetwork] can inject.
     public static boolean hasFaultsOfNetwork(Scenario scenario) {
         return Stream.concat(
                         scenario.faults().entries().stream()
@@ -100,22 +96,22 @@ public record LivePlan(
                 .anyMatch(kind -> kind.scope() != FaultKind.Scope.NODES);
     }
 
-    /** Whether a group's messages bypass the scenario's network in a live run. */
+    /// Whether a group's messages bypass the scenario's network in a live run.
     public static boolean usesTcp(Group group) {
         return group.program().transport().kind() == Transport.Kind.STREAM;
     }
 
-    /** Whether the nodes of a group need a port. */
+    /// Whether the nodes of a group need a port.
     public static boolean listens(Group group) {
         return group.algorithm().isListening() || !usesTcp(group);
     }
 
-    /** Whether this process runs a node. */
+    /// Whether this process runs a node.
     public boolean runs(String node) {
         return placement.map(some -> some.local().contains(node)).orElse(true);
     }
 
-    /** A copy in which a node listens at another address. */
+    /// A copy in which a node listens at another address.
     public LivePlan listening(String node, Address at) {
         return new LivePlan(
                 name,
@@ -129,7 +125,7 @@ public record LivePlan(
                 placement);
     }
 
-    /** The entries of a list of the definition, such as {@code expect}, each in one line. */
+    /// The entries of a list of the definition, such as `expect`, each in one line.
     public ImmutableList<String> entries(String key) {
         return YamlText.read(Source.java(name, definition), new Diagnostics())
                 .flatMap(scenario -> ((Tree.Mapping) scenario).value(key))
@@ -139,11 +135,9 @@ public record LivePlan(
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /**
-     * Whether this process may run a server: a node that {@code dsim serve} could run, or that a parameter of the
-     * scenario names. A user's server need not be declared, so a node also counts if it may be waiting for the nodes of
-     * another algorithm.
-     */
+    /// Whether this process may run a server: a node that `dsim serve` could run, or that a parameter of the scenario
+    /// names. A user's server need not be declared, so a node also counts if it may be waiting for the nodes of another
+    /// algorithm.
     public boolean runsServer(Scenario scenario) {
         boolean hasSeveralAlgorithms = scenario.algorithms().size() > 1;
         Stream<String> servers = scenario.nodes(group -> group.algorithm().isServer()
@@ -161,12 +155,12 @@ public record LivePlan(
                 .flatMap(params -> params.entries().keySet().stream().flatMap(name -> params.text(name).stream()));
     }
 
-    /** The checks that wait for a fault which this run leaves out. The scenario is the compiled definition. */
+    /// The checks that wait for a fault which this run leaves out. The scenario is the compiled definition.
     public ImmutableList<String> checksOfFaults(Scenario scenario) {
         return checks(scenario, true);
     }
 
-    /** The other checks. */
+    /// The other checks.
     public ImmutableList<String> checksWithoutFaults(Scenario scenario) {
         return checks(scenario, false);
     }
@@ -185,7 +179,7 @@ public record LivePlan(
         return !isAsPlanned && (claim.awaitsFault() || awaitsCalm);
     }
 
-    /** The scenario for the simulator; empty if its nodes talk to other programs. */
+    /// The scenario for the simulator; empty if its nodes talk to other programs.
     public Optional<Scenario> simulated(AlgorithmRegistry registry) {
         return new ScenarioReader(registry)
                 .read(name + ".yaml", definition)
@@ -198,11 +192,9 @@ public record LivePlan(
         return listen.getOrDefault(node, LOOPBACK);
     }
 
-    /**
-     * Compiles the definition.
-     *
-     * @param known the real addresses of nodes by their simulated ones, as far as they are known
-     */
+    /// Compiles the definition.
+    ///
+    /// @param known the real addresses of nodes by their simulated ones, as far as they are known
     public ParseResult read(AlgorithmRegistry registry, ImmutableMap<Address, Address> known) {
         return new ScenarioReader(registry).live(known).read(name + ".yaml", definition);
     }
@@ -211,10 +203,8 @@ public record LivePlan(
         return read(registry, known).orThrow();
     }
 
-    /**
-     * Adds to the verdict of a report which kinds of faults this run has left out, so that nobody thinks that the nodes
-     * survived them.
-     */
+    /// Adds to the verdict of a report which kinds of faults this run has left out, so that nobody thinks that the
+    /// nodes survived them.
     public Document namingLeftOutFaults(Document report, Scenario scenario) {
         List<String> kinds = Stream.concat(
                         scenario.faults().entries().stream()
@@ -230,7 +220,7 @@ public record LivePlan(
         return report.withVerdict(report.status(), summary);
     }
 
-    /** Reads an address in a recording. */
+    /// Reads an address in a recording.
     public static Address recordedAddress(String text) throws BrokenRecordException {
         try {
             return Address.parse(text);

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The scenario of a live mode. The command line sets parameters and other keys of it. */
+/// The scenario of a live mode. The command line sets parameters and other keys of it.
 public final class ModeScenario {
 
     private final AlgorithmRegistry registry;
@@ -28,14 +28,12 @@ public final class ModeScenario {
     private final String main;
     private final List<String> overrides = new ArrayList<>();
 
-    /**
-     * Creates the scenario of a mode.
-     *
-     * @param files loads the files that parameters name
-     * @param yaml a scenario file without {@code seed} and {@code stop}
-     * @param algorithm the one whose first group is the main group
-     * @throws IllegalArgumentException if no group runs the algorithm
-     */
+    /// Creates the scenario of a mode.
+    ///
+    /// @param files loads the files that parameters name
+    /// @param yaml a scenario file without `seed` and `stop`
+    /// @param algorithm the one whose first group is the main group
+    /// @throws IllegalArgumentException if no group runs the algorithm
     public ModeScenario(AlgorithmRegistry registry, ResourceLoader files, String name, String yaml, String algorithm) {
         this.registry = registry;
         this.files = files;
@@ -61,10 +59,8 @@ public final class ModeScenario {
         return group(group).text("run").orElseThrow();
     }
 
-    /**
-     * Sets a parameter in the main group, and in each other group that has a parameter of that name and does not set
-     * it.
-     */
+    /// Sets a parameter in the main group, and in each other group that has a parameter of that name and does not set
+    /// it.
     public ModeScenario param(String parameter, Tree value) {
         for (String group : groups.entries().keySet()) {
             if (group.equals(main) || isOpen(group, parameter)) {
@@ -74,12 +70,12 @@ public final class ModeScenario {
         return this;
     }
 
-    /** Whether a node or group has this name. */
+    /// Whether a node or group has this name.
     public boolean has(String name) {
         return groups.entries().containsKey(name);
     }
 
-    /** The value of a parameter that the main group sets, as it is written there. */
+    /// The value of a parameter that the main group sets, as it is written there.
     public Optional<String> value(String parameter) {
         return value(main, parameter);
     }
@@ -97,19 +93,19 @@ public final class ModeScenario {
                         .anyMatch(each -> each.name().equals(parameter));
     }
 
-    /** Sets any key of the main group, such as {@code clock.offset=5s}. */
+    /// Sets any key of the main group, such as `clock.offset=5s`.
     public ModeScenario set(String pathAndValue) {
         overrides.add("nodes." + main + "." + pathAndValue);
         return this;
     }
 
-    /** Replaces the checks by a list such as {@code [{always: loops-pay}]}. */
+    /// Replaces the checks by a list such as `[{always: loops-pay}]`.
     public ModeScenario expect(String checks) {
         overrides.add("expect=" + checks);
         return this;
     }
 
-    /** Compiles the scenario; its nodes may send to {@code HOST:PORT}. */
+    /// Compiles the scenario; its nodes may send to `HOST:PORT`.
     public ParseResult read(long seed) {
         String file = name + ".yaml";
         return new ScenarioReader(registry)

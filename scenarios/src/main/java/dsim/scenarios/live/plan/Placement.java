@@ -17,39 +17,37 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * The nodes that this process runs, if other processes run the rest of a scenario.
- *
- * @param local the names of this process's nodes
- * @param origins where the user has written the address of each node, for error messages; empty in a replay
- * @param actorsKnow whether the actors are told that other processes run some nodes; never so in recordings up to
- *     release 0.13.0
- * @param processBase see {@link dsim.actor.HostContext#processBase}
- */
+/// The nodes that this process runs, if other processes run the rest of a scenario.
+///
+/// @param local the names of this process's nodes
+/// @param origins where the user has written the address of each node, for error messages; empty in a replay
+/// @param actorsKnow whether the actors are told that other processes run some nodes; never so in recordings up to
+///     release 0.13.0
+/// @param processBase see [dsim.actor.HostContext#processBase]
 public record Placement(
         ImmutableSet<String> local, ImmutableMap<String, String> origins, boolean actorsKnow, long processBase) {
 
-    /** Whether this process runs a node, which is given as events name it. */
+    /// Whether this process runs a node, which is given as events name it.
     public boolean runs(Address node) {
         return local.contains(node.host());
     }
 
-    /** Tells the pictures among the sinks of a run that they will see only the local nodes. */
+    /// Tells the pictures among the sinks of a run that they will see only the local nodes.
     public void limit(List<TraceSink> sinks) {
         Iterables.filter(sinks, GroupPicture.class).forEach(picture -> picture.limitTo(local));
     }
 
-    /** The local nodes, for a sentence. */
+    /// The local nodes, for a sentence.
     public String names() {
         return String.join(", ", local);
     }
 
-    /** The crashes, restarts and pauses of named nodes at fixed times. Each process applies them to its own nodes. */
+    /// The crashes, restarts and pauses of named nodes at fixed times. Each process applies them to its own nodes.
     public static ImmutableList<FaultSchedule.Entry> possibleFaults(Scenario scenario) {
         return faultsOf(scenario, _ -> true);
     }
 
-    /** The possible faults that hit a local node. */
+    /// The possible faults that hit a local node.
     public FaultSchedule faults(Scenario scenario) {
         return new FaultSchedule(faultsOf(scenario, this::runs));
     }
@@ -74,7 +72,7 @@ public record Placement(
         return kept.build();
     }
 
-    /** The nodes that a fault hits; none if a process cannot carry out the fault on its own. */
+    /// The nodes that a fault hits; none if a process cannot carry out the fault on its own.
     private static List<Address> namedNodes(FaultSchedule.Entry entry, List<Address> lastCrashed) {
         boolean hasFixedTime = entry.when().isEmpty() && entry.waitForSend().isZero();
         if (!hasFixedTime

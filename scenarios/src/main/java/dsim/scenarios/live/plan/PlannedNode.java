@@ -11,20 +11,16 @@ import dsim.scenarios.run.setup.NodeTable;
 import java.time.Duration;
 import java.util.Map;
 
-/**
- * A node of a live run and its actor.
- *
- * @param name the name of the node
- * @param after the delay of its start
- */
+/// A node of a live run and its actor.
+///
+/// @param name the name of the node
+/// @param after the delay of its start
 public record PlannedNode(String name, ActorFactory<?, ?> actor, Transport<?> transport, Duration after) {
 
-    /**
-     * All nodes, in the order of the scenario.
-     *
-     * @param scenario compiled with real addresses
-     * @param known the real addresses of nodes by their simulated ones
-     */
+    /// All nodes, in the order of the scenario.
+    ///
+    /// @param scenario compiled with real addresses
+    /// @param known the real addresses of nodes by their simulated ones
     public static ImmutableList<PlannedNode> of(Scenario scenario, ImmutableMap<Address, Address> known) {
         NodeTable nodes = NodeTable.of(scenario);
         ImmutableMap.Builder<Address, Object> identities = ImmutableMap.builder();

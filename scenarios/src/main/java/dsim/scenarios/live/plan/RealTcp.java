@@ -13,12 +13,12 @@ import dsim.scenarios.run.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Live connections bypass the scenario's links and bandwidths, so neither checks nor theory may rely on those. */
+/// Live connections bypass the scenario's links and bandwidths, so neither checks nor theory may rely on those.
 public final class RealTcp {
 
     private RealTcp() {}
 
-    /** The scenario without the bandwidths of nodes on TCP, and without its links if all nodes use TCP. */
+    /// The scenario without the bandwidths of nodes on TCP, and without its links if all nodes use TCP.
     public static Scenario applied(Scenario written) {
         NetworkPlan network = written.groups().stream().allMatch(LivePlan::usesTcp)
                 ? new NetworkPlan(
@@ -33,10 +33,8 @@ public final class RealTcp {
         return written.withTopology(network, groups);
     }
 
-    /**
-     * Lists the checks that need the scenario's network as not tested. Without limits they cannot have failed, so the
-     * outcome stays.
-     */
+    /// Lists the checks that need the scenario's network as not tested. Without limits they cannot have failed, so the
+    /// outcome stays.
     public static RunResult excuse(RunResult result) {
         List<ExpectationSpec> claims = result.scenario().claims();
         List<Verdict> verdicts = new ArrayList<>(result.verdicts());

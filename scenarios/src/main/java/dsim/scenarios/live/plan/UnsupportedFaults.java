@@ -18,16 +18,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the faults of a scenario that a live run cannot inject. */
+/// Finds the faults of a scenario that a live run cannot inject.
 public final class UnsupportedFaults {
 
-    /** The effects on nodes that a live run can carry out. */
+    /// The effects on nodes that a live run can carry out.
     static final ImmutableSet<Effect> EFFECTS =
             ImmutableSet.of(Effect.STOPS_NODES, Effect.STARTS_NODES, Effect.FREEZES_NODES);
 
     private UnsupportedFaults() {}
 
-    /** An error at the line of each such fault. */
+    /// An error at the line of each such fault.
     public static ImmutableList<Diagnostic> in(ParseResult reading) {
         ImmutableList.Builder<Diagnostic> problems = ImmutableList.builder();
         ImmutableList<FaultSchedule.Entry> faults = reading.orThrow().faults().entries();
@@ -55,14 +55,14 @@ public final class UnsupportedFaults {
         return problems.build();
     }
 
-    /** The planned or drawn faults of a scenario that a live run cannot inject. */
+    /// The planned or drawn faults of a scenario that a live run cannot inject.
     public static ImmutableList<FaultSchedule.Entry> of(Scenario scenario) {
         return scenario.faults().entries().stream()
                 .filter(entry -> obstacle(entry, scenario).isPresent())
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** The scenario without these faults. */
+    /// The scenario without these faults.
     public static Scenario removedFrom(Scenario scenario) {
         List<FaultSchedule.Entry> faults = new ArrayList<>(scenario.faults().entries());
         return faults.removeAll(of(scenario))
@@ -94,7 +94,7 @@ public final class UnsupportedFaults {
                 .map(group -> "cannot inject '" + kind + "' into TCP, which the group " + group.name() + " uses");
     }
 
-    /** The first value of a fault that the user has written. */
+    /// The first value of a fault that the user has written.
     private static SourceRange placeOfFault(ParseResult reading, int position) {
         String path = "faults[" + position + "]";
         return Maps.filterKeys(reading.sources(), key -> key.startsWith(path)).values().stream()

@@ -13,23 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Recognizes the recording of a run that has ended without hearing from anybody. The next attempt may replace such a
- * recording.
- */
+/// Recognizes the recording of a run that has ended without hearing from anybody. The next attempt may replace such a
+/// recording.
 public final class FailedAttempt {
 
     private FailedAttempt() {}
 
-    /**
-     * Whether a file contains a failed attempt at the same command or scenario. An unfinished recording may still be in
-     * use, and an edited recording contains the user's work.
-     *
-     * <p>A scenario may be complete without any message. So its run counts as a failed attempt only if it has nodes in
-     * other processes, or if one of its calls has failed.
-     *
-     * @param isOfCommand whether a recording comes from an algorithm's command, and not from {@code live run}
-     */
+    /// Whether a file contains a failed attempt at the same command or scenario. An unfinished recording may still be
+    /// in use, and an edited recording contains the user's work.
+    ///
+    /// A scenario may be complete without any message. So its run counts as a failed attempt only if it has nodes in
+    /// other processes, or if one of its calls has failed.
+    ///
+    /// @param isOfCommand whether a recording comes from an algorithm's command, and not from `live run`
     public static boolean isIn(Path file, LivePlan plan, Build reader, Predicate<Recording> isOfCommand) {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;

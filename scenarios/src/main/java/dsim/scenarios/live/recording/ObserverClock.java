@@ -9,11 +9,9 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.function.LongSupplier;
 
-/**
- * The clock with which the observer of a live command measures how fast something was, such as the reaction to a quote.
- * A recording stores the readings of each step, so that the replay reports the times of the live run. Recordings before
- * release 0.10.0 contain no readings, so their replay measures itself.
- */
+/// The clock with which the observer of a live command measures how fast something was, such as the reaction to a
+/// quote. A recording stores the readings of each step, so that the replay reports the times of the live run.
+/// Recordings before release 0.10.0 contain no readings, so their replay measures itself.
 public final class ObserverClock implements LongSupplier {
 
     private static final String FIELD = "observerClock";
@@ -24,7 +22,7 @@ public final class ObserverClock implements LongSupplier {
     private long originNanos;
     private boolean isRecorded;
 
-    /** Creates a clock that begins at zero. */
+    /// Creates a clock that begins at zero.
     public ObserverClock(LongSupplier real) {
         this.real = real;
         this.originNanos = real.getAsLong();
@@ -42,19 +40,19 @@ public final class ObserverClock implements LongSupplier {
         return now - originNanos;
     }
 
-    /** From now on, keeps each reading for {@link #takeReadings}. */
+    /// From now on, keeps each reading for [#takeReadings].
     synchronized void beginRecording() {
         isRecorded = true;
     }
 
-    /** Removes the readings since the previous step, and returns them as a field for the line of the present step. */
+    /// Removes the readings since the previous step, and returns them as a field for the line of the present step.
     synchronized ImmutableMap<String, Object> takeReadings() {
         ImmutableList<Long> readings = ImmutableList.copyOf(toRecord);
         toRecord.clear();
         return readings.isEmpty() ? ImmutableMap.of() : ImmutableMap.of(FIELD, readings);
     }
 
-    /** Lets the next readings return the values in the line of a step. */
+    /// Lets the next readings return the values in the line of a step.
     synchronized void replay(Map<?, ?> step) throws BrokenRecordException {
         toReplay.clear();
         if (step.get(FIELD) instanceof List<?> readings) {

@@ -9,17 +9,17 @@ import java.io.Reader;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the lines of a recording. The last line is incomplete if the process died while writing it. */
+/// Reads the lines of a recording. The last line is incomplete if the process died while writing it.
 final class RecordLines {
 
-    /** The length limit of a line in characters. */
+    /// The length limit of a line in characters.
     private static final int LONGEST = 1 << 26;
 
     private final Reader text;
     private final char[] buffer = new char[1 << 16];
     private final LineHash hash = new LineHash();
 
-    /** The hash of the lines after they have been printed again, so that other spacing within them does not count. */
+    /// The hash of the lines after they have been printed again, so that other spacing within them does not count.
     private final LineHash hashOfValues = new LineHash();
 
     private int from;
@@ -33,22 +33,22 @@ final class RecordLines {
         this.text = text;
     }
 
-    /** The number of the last line read, from 1. */
+    /// The number of the last line read, from 1.
     int number() {
         return number;
     }
 
-    /** Whether the text ends exactly with the line end of the last line that was read. Read no line afterwards. */
+    /// Whether the text ends exactly with the line end of the last line that was read. Read no line afterwards.
     boolean isAtEnd() throws IOException {
         return !lacksEnd && from == to && text.read() < 0;
     }
 
-    /** Reads the first line, which is required. */
+    /// Reads the first line, which is required.
     Map<?, ?> first() throws BrokenRecordException, IOException {
         return next().orElseThrow(() -> new BrokenRecordException("the first line is incomplete"));
     }
 
-    /** Reads the next line; empty if it is missing or incomplete. */
+    /// Reads the next line; empty if it is missing or incomplete.
     Optional<Map<?, ?>> next() throws BrokenRecordException, IOException {
         Optional<String> line = line();
         if (line.isEmpty()) {
@@ -67,7 +67,7 @@ final class RecordLines {
         }
     }
 
-    /** The next line that is not blank, without what Git and editors add to it. */
+    /// The next line that is not blank, without what Git and editors add to it.
     private Optional<String> line() throws BrokenRecordException, IOException {
         while (!lacksEnd) {
             String line = SavedText.unmarked(rawLine()).strip();
@@ -80,7 +80,7 @@ final class RecordLines {
         return Optional.empty();
     }
 
-    /** The characters up to the next line end, or up to the end of the text. */
+    /// The characters up to the next line end, or up to the end of the text.
     private String rawLine() throws BrokenRecordException, IOException {
         StringBuilder line = new StringBuilder();
         number++;
@@ -109,12 +109,12 @@ final class RecordLines {
         }
     }
 
-    /** Whether the last line carries the hash of all lines. */
+    /// Whether the last line carries the hash of all lines.
     boolean areIntact(Map<?, ?> last, boolean isHashRequired) {
         return hash.isIn(last, isHashRequired) || hashOfValues.isIn(last, isHashRequired);
     }
 
-    /** A sentence on where the recording is truncated. */
+    /// A sentence on where the recording is truncated.
     String brokenOff() {
         return isTorn
                 ? "the recording is truncated in line " + number + ", which was ignored"

@@ -29,10 +29,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Writes a scenario that is a model of a recorded live run. It has to see all events of the recording first. */
+/// Writes a scenario that is a model of a recorded live run. It has to see all events of the recording first.
 public final class RecordedScenario implements TraceSink {
 
-    /** The simulated nodes notice a crash at another time than the live ones did, so the model runs longer. */
+    /// The simulated nodes notice a crash at another time than the live ones did, so the model runs longer.
     private static final Duration TAIL = Duration.ofSeconds(25);
 
     private final Recording recording;
@@ -40,19 +40,17 @@ public final class RecordedScenario implements TraceSink {
     private final Tree.Mapping definition;
     private final Optional<LiveModel> model;
 
-    /** The latest message that a node sent to a peer, by the pair of their addresses. */
+    /// The latest message that a node sent to a peer, by the pair of their addresses.
     private final Map<List<Address>, TraceEvent> lastSent = new HashMap<>();
 
-    /** The latest answer of each node on a TCP connection, whose other end has a port that names no node. */
+    /// The latest answer of each node on a TCP connection, whose other end has a port that names no node.
     private final Map<Address, TraceEvent> lastSentToCaller = new HashMap<>();
 
     private final List<Long> latencies = new ArrayList<>();
 
-    /**
-     * Creates the scenario of a recording.
-     *
-     * @param model describes the other programs; empty for {@code live run}, which has none
-     */
+    /// Creates the scenario of a recording.
+    ///
+    /// @param model describes the other programs; empty for `live run`, which has none
     public RecordedScenario(Recording recording, Scenario scenario, Optional<LiveModel> model) {
         this.scenario = scenario;
         this.recording = recording;
@@ -64,7 +62,7 @@ public final class RecordedScenario implements TraceSink {
         return YamlText.read(Source.java("recording", yaml), new Diagnostics()).orElseThrow();
     }
 
-    /** A message between two recorded nodes gives a latency, and an answer of another program a round trip. */
+    /// A message between two recorded nodes gives a latency, and an answer of another program a round trip.
     @Override
     public void on(TraceEvent event) {
         model.ifPresent(others -> others.on(event));
@@ -94,21 +92,19 @@ public final class RecordedScenario implements TraceSink {
         return recording.addresses().containsKey(node.host());
     }
 
-    /** See {@link LiveModel#isFull}. */
+    /// See [LiveModel#isFull].
     public boolean isFull() {
         return model.filter(LiveModel::isFull).isPresent();
     }
 
-    /**
-     * The parts that the scenario adds to the recorded nodes.
-     *
-     * @throws IllegalArgumentException with the reason if the recording has too little for a scenario
-     */
+    /// The parts that the scenario adds to the recorded nodes.
+    ///
+    /// @throws IllegalArgumentException with the reason if the recording has too little for a scenario
     public LiveModel.Parts parts(RunResult live) {
         return model.map(LiveModel::parts).orElseGet(() -> ofLiveRun(live));
     }
 
-    /** Sentences on all that the scenario leaves out. */
+    /// Sentences on all that the scenario leaves out.
     public static ImmutableList<String> omitted(LiveModel.Parts parts) {
         return ImmutableList.<String>builder()
                 .add("Lost messages, the speed of the machines and the exact order of events.")
@@ -116,11 +112,9 @@ public final class RecordedScenario implements TraceSink {
                 .build();
     }
 
-    /**
-     * The text of the scenario.
-     *
-     * @param lasted the duration of the live run
-     */
+    /// The text of the scenario.
+    ///
+    /// @param lasted the duration of the live run
     public String text(LiveModel.Parts parts, Duration lasted) {
         Duration stop = lasted.plus(parts.lead()).plus(parts.faults().isEmpty() ? Duration.ofMillis(1) : TAIL);
         List<String> lines = new ArrayList<>();
@@ -172,10 +166,8 @@ public final class RecordedScenario implements TraceSink {
                 Duration.ZERO, ImmutableMap.of(), ImmutableList.of(), ImmutableList.of(), kept, omitted.sentences());
     }
 
-    /**
-     * A check stays only together with what it needs. A check that holds as written needs the whole scenario. A check
-     * that waits for something may need the plan, unless the live run has passed it without the plan.
-     */
+    /// A check stays only together with what it needs. A check that holds as written needs the whole scenario. A check
+    /// that waits for something may need the plan, unless the live run has passed it without the plan.
     private boolean keeps(int check, String text, RunResult live) {
         LivePlan plan = recording.plan();
         if (RemovedChecks.isMarked(parse(text))) {
@@ -206,7 +198,7 @@ public final class RecordedScenario implements TraceSink {
         return Math.max(1, latencies.get((latencies.size() - 1) * number / 4) / 1000) + "us";
     }
 
-    /** A recorded group. Further nodes may refer to its parameters as {@code *params}. */
+    /// A recorded group. Further nodes may refer to its parameters as `*params`.
     private List<String> group(String name, Tree.Mapping group, LiveModel.Parts parts) {
         if (!recording.plan().isAsPlanned()) {
             group.remove("clock");

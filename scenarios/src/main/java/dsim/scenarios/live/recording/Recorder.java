@@ -22,10 +22,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Writes the recording of a live run. Each step is passed to the operating system before the next one, so the recording
- * survives a crash of this process. At its size limit the recording stops, and the run continues.
- */
+/// Writes the recording of a live run. Each step is passed to the operating system before the next one, so the
+/// recording survives a crash of this process. At its size limit the recording stops, and the run continues.
 public final class Recorder implements StepSink, Closeable {
 
     private final Path file;
@@ -49,37 +47,35 @@ public final class Recorder implements StepSink, Closeable {
         this.out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     }
 
-    /**
-     * Creates a recording.
-     *
-     * @param limitBytes the size limit of the file
-     * @param fingerprint identifies the build of this program
-     * @throws IOException if the file exists or cannot be written
-     */
+    /// Creates a recording.
+    ///
+    /// @param limitBytes the size limit of the file
+    /// @param fingerprint identifies the build of this program
+    /// @throws IOException if the file exists or cannot be written
     public static Recorder in(Path file, long limitBytes, String fingerprint) throws IOException {
         return new Recorder(file, limitBytes, fingerprint);
     }
 
-    /** Sets who is told, with the reason, at the moment when recording stops before the end of the run. */
+    /// Sets who is told, with the reason, at the moment when recording stops before the end of the run.
     public void onStop(Consumer<String> listener) {
         onStop = listener;
         stopped.ifPresent(listener);
     }
 
-    /** Writes the header. */
+    /// Writes the header.
     public void begin(String version, Scenario scenario, LivePlan plan, ImmutableMap<String, Address> addresses) {
         Recording recording = new Recording(
                 Origin.of(new Build(version, fingerprint), scenario), plan, addresses, Optional.of(options), changes);
         write(JsonPrinter.line(recording.json()));
     }
 
-    /** Sets the {@linkplain Recording#options options} and the changes for the header, before the run begins. */
+    /// Sets the [options][Recording#options] and the changes for the header, before the run begins.
     public void describe(ImmutableMap<String, String> ofMode, ScenarioChanges ofScenario) {
         options = ofMode;
         changes = ofScenario;
     }
 
-    /** Stores the readings of a clock with the steps. */
+    /// Stores the readings of a clock with the steps.
     public void follow(ObserverClock ofObserver) {
         clock = Optional.of(ofObserver);
         ofObserver.beginRecording();
@@ -107,7 +103,7 @@ public final class Recorder implements StepSink, Closeable {
         }
     }
 
-    /** Writes how the run ended. */
+    /// Writes how the run ended.
     public void end(LiveResult result) {
         onStop = _ -> {}; // the report follows at once
         if (stopped.isEmpty()) {
@@ -150,22 +146,22 @@ public final class Recorder implements StepSink, Closeable {
         onStop.accept(why);
     }
 
-    /** Whether the recording is incomplete because the file could not be written. Reaching the limit is no failure. */
+    /// Whether the recording is incomplete because the file could not be written. Reaching the limit is no failure.
     public boolean hasFailed() {
         return hasFailed;
     }
 
-    /** Whether the recording lacks the end of the run, because the file has reached its size limit. */
+    /// Whether the recording lacks the end of the run, because the file has reached its size limit.
     public boolean hasReachedLimit() {
         return stopped.isPresent() && !hasFailed;
     }
 
-    /** Whether not even the header could be written. Such a file is removed. */
+    /// Whether not even the header could be written. Such a file is removed.
     public boolean isLost() {
         return stopped.isPresent() && bytes == 0;
     }
 
-    /** The result, as a sentence without a full stop. */
+    /// The result, as a sentence without a full stop.
     public String says() {
         return file.getFileName() + ", " + Numbers.counted(steps, "step")
                 + stopped.map(why -> "; recording stopped: " + why).orElse("");

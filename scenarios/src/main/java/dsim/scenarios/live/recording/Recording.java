@@ -16,17 +16,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * The header of the recording of a live run. A recording has one JSON object per line: the header, every step of every
- * node, and the end of the run. Without the last, the process died or the recording reached its limit.
- *
- * @param origin the recording program
- * @param plan the run
- * @param addresses the addresses of the nodes by their names
- * @param options the options of the live mode that are no parameters of its algorithm, in YAML; empty before release
- *     0.3.0
- * @param changes how the command has changed the scenario; none before release 0.10.0
- */
+/// The header of the recording of a live run. A recording has one JSON object per line: the header, every step of every
+/// node, and the end of the run. Without the last, the process died or the recording reached its limit.
+///
+/// @param origin the recording program
+/// @param plan the run
+/// @param addresses the addresses of the nodes by their names
+/// @param options the options of the live mode that are no parameters of its algorithm, in YAML; empty before release
+///     0.3.0
+/// @param changes how the command has changed the scenario; none before release 0.10.0
 public record Recording(
         Origin origin,
         LivePlan plan,
@@ -41,7 +39,7 @@ public record Recording(
     private static final String PROCESS_BASE = "processBase";
     private static final String WITH_NETWORK = "withNetwork";
 
-    /** The first characters of every recording. */
+    /// The first characters of every recording.
     public static final String BEGINNING = "{\"recording\"";
 
     ImmutableMap<String, Object> json() {
@@ -66,7 +64,7 @@ public record Recording(
                 .buildOrThrow();
     }
 
-    /** Reads the first line of a recording. */
+    /// Reads the first line of a recording.
     public static Recording read(Reader text, Build reader) throws BrokenRecordException, IOException {
         return parse(new RecordLines(text).first(), reader);
     }

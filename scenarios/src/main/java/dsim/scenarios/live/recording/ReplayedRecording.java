@@ -36,20 +36,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * The result of replaying a recorded live run from its inputs.
- *
- * @param recording the header of the recording
- * @param result the result of the replay
- * @param steps the number of recorded steps
- * @param skipped the number of steps after the first difference that no longer fit the run
- * @param recordedEffects the kinds of all recorded effects, such as {@code sends}
- * @param effects the kinds of all replayed effects
- * @param digest the recorded digest; empty if the recording is truncated
- * @param isModified whether the hash of a recording with a different step is wrong
- * @param difference the first step whose effects differ from the recorded ones, if any
- * @param brokenOff a sentence on where the recording is truncated; empty if it is complete
- */
+/// The result of replaying a recorded live run from its inputs.
+///
+/// @param recording the header of the recording
+/// @param result the result of the replay
+/// @param steps the number of recorded steps
+/// @param skipped the number of steps after the first difference that no longer fit the run
+/// @param recordedEffects the kinds of all recorded effects, such as `sends`
+/// @param effects the kinds of all replayed effects
+/// @param digest the recorded digest; empty if the recording is truncated
+/// @param isModified whether the hash of a recording with a different step is wrong
+/// @param difference the first step whose effects differ from the recorded ones, if any
+/// @param brokenOff a sentence on where the recording is truncated; empty if it is complete
 public record ReplayedRecording(
         Recording recording,
         LiveResult result,
@@ -62,31 +60,27 @@ public record ReplayedRecording(
         Optional<Difference> difference,
         Optional<String> brokenOff) {
 
-    /**
-     * A step whose effects differ.
-     *
-     * @param number the position of the step in the recording, from 1
-     * @param recorded the recorded step
-     * @param again the replayed step
-     * @param at the index of the first different effect
-     */
+    /// A step whose effects differ.
+    ///
+    /// @param number the position of the step in the recording, from 1
+    /// @param recorded the recorded step
+    /// @param again the replayed step
+    /// @param at the index of the first different effect
     public record Difference(long number, Step recorded, Step again, int at) {}
 
-    /** Whether the replay has the recorded effects and digest. */
+    /// Whether the replay has the recorded effects and digest.
     public boolean isIdentical() {
         return difference.isEmpty() && digest.map(result.run().digest()::equals).orElse(true);
     }
 
-    /**
-     * Replays a recording to its end, also beyond a difference.
-     *
-     * @param text the recording
-     * @param build this program
-     * @param clock is given the recorded readings before each step
-     * @param isEnough ends the replay early, as if the recording were truncated there
-     * @param listeners see every event, with the names of the nodes
-     * @throws BrokenRecordException if it is damaged elsewhere than at its end, is invalid, or is of a later release
-     */
+    /// Replays a recording to its end, also beyond a difference.
+    ///
+    /// @param text the recording
+    /// @param build this program
+    /// @param clock is given the recorded readings before each step
+    /// @param isEnough ends the replay early, as if the recording were truncated there
+    /// @param listeners see every event, with the names of the nodes
+    /// @throws BrokenRecordException if it is damaged elsewhere than at its end, is invalid, or is of a later release
     public static ReplayedRecording of(
             Reader text,
             AlgorithmRegistry registry,
@@ -98,11 +92,9 @@ public record ReplayedRecording(
         return new Replayer(text, registry, build, ImmutableList.copyOf(listeners)).run(clock, isEnough);
     }
 
-    /**
-     * The scenario of a recording.
-     *
-     * @throws BrokenRecordException if it is invalid
-     */
+    /// The scenario of a recording.
+    ///
+    /// @throws BrokenRecordException if it is invalid
     public static Scenario scenario(Recording recording, AlgorithmRegistry registry) throws BrokenRecordException {
         return Replayer.scenario(recording, registry, Replayer.known(recording.addresses()));
     }
@@ -215,7 +207,7 @@ public record ReplayedRecording(
             }
         }
 
-        /** The first word of an effect, or the first two if that is "is". */
+        /// The first word of an effect, or the first two if that is "is".
         private static String kind(String effect) {
             int end = effect.indexOf(' ', "is ".length());
             return end < 0 ? effect : effect.substring(0, end);
@@ -249,7 +241,7 @@ public record ReplayedRecording(
                     brokenOff);
         }
 
-        /** Recordings of 0.15.0 and earlier do not say why their run was stopped. */
+        /// Recordings of 0.15.0 and earlier do not say why their run was stopped.
         private Optional<Ending> ending() {
             return end.flatMap(last -> Stream.of(Ending.values())
                     .filter(ending -> ending.name().equals(last.get("ending")))
@@ -262,7 +254,7 @@ public record ReplayedRecording(
                     : Optional.empty();
         }
 
-        /** A different step tells more than these errors, so it is reported in their place. */
+        /// A different step tells more than these errors, so it is reported in their place.
         private void requireConsistent(Map<?, ?> last, boolean isModified) throws BrokenRecordException {
             long recorded = JsonReader.number(last, "steps", Long.MAX_VALUE);
             if (isModified && difference.isPresent()) {

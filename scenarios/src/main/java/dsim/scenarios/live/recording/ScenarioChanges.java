@@ -15,15 +15,13 @@ import dsim.scenarios.storage.EditHistory;
 import java.util.List;
 import java.util.Map;
 
-/**
- * How {@code live run} has changed the user's scenario. The first line of a recording stores the changes for the report
- * of the replay.
- *
- * @param overrides the values that override the scenario file, as strings
- * @param edits the edits that have given these values; empty in a recording that is older than this field
- * @param unchecked the checks that were removed because they wait for a fault which the run leaves out
- * @param setAside the checks that were removed because they hold only for the scenario as written
- */
+/// How `live run` has changed the user's scenario. The first line of a recording stores the changes for the report of
+/// the replay.
+///
+/// @param overrides the values that override the scenario file, as strings
+/// @param edits the edits that have given these values; empty in a recording that is older than this field
+/// @param unchecked the checks that were removed because they wait for a fault which the run leaves out
+/// @param setAside the checks that were removed because they hold only for the scenario as written
 public record ScenarioChanges(
         ImmutableList<Fact> overrides,
         ImmutableList<Edit> edits,

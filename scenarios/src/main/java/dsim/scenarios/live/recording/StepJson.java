@@ -22,49 +22,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Converts the steps of a live run to JSON and back. An input has a member for each component of its record.
- *
- * <p>The lines of a recording contain these fields:
- *
- * <ul>
- *   <li>the first line: {@code recording} (the version of the format, which is 3), {@code dsim} (the release),
- *       {@code build}, {@code revisions}, {@code scenario}, {@code definition} (the scenario as {@code check
- *       --resolved} prints it), {@code nodes} (the addresses of the nodes), {@code options}, {@link ScenarioChanges
- *       changes}, and {@code asPlanned} and {@code withNetwork} if they are true
- *   <li>a step: {@code node}, {@code at} (nanoseconds since the start), {@code input}, {@code clock} (the time of day,
- *       if the actor has read it), {@code does} (a description of what the actor did), {@link ObserverClock
- *       observerClock} (if the observer has read it)
- *   <li>the last line: {@code ended} (why the run ended), {@code at}, {@code steps}, {@code HostFindings},
- *       {@code digest}, {@code sha256} (the hash of all lines)
- * </ul>
- *
- * <p>The other fields of a step depend on its {@code input}:
- *
- * <ul>
- *   <li>{@code start}: The node starts.
- *   <li>{@code accepted}: A peer connects. Each node numbers its connections from 1. Fields: {@code connection},
- *       {@code peer}.
- *   <li>{@code bytes}: Bytes arrive on a connection. Fields: {@code connection}, {@code hex}.
- *   <li>{@code message}: A message arrives. The field {@code hex} contains the encoded message. Fields:
- *       {@code connection}, {@code hex}.
- *   <li>{@code dropped}: Bytes arrive that do not form a valid message. Fields: {@code connection}, {@code what},
- *       {@code size}, {@code why}.
- *   <li>{@code ended}: A connection ends. Fields: {@code connection}, {@code why}, and for a {@link DisconnectCause}
- *       also {@code cause} and {@code detail}, and perhaps {@code retryAfter} in seconds.
- *   <li>{@code packet}: A datagram arrives. Fields: {@code peer}, {@code hex}.
- *   <li>{@code unsent}: A datagram could not be sent. Fields: {@code peer}, {@code why}.
- *   <li>{@code timer}: A timer fires. Timers are numbered in the order in which the node sets them. Fields:
- *       {@code number}.
- *   <li>{@code stored}: The node's storage answers. Fields: {@code hex}.
- *   <li>{@code planned}: dsim carries out a part of the request or the fault with this position in the scenario, from
- *       0. Fields: {@code act}, {@code number}.
- * </ul>
- *
- * <p>If a protocol transfers files, as BitTorrent does, the raw bytes would make the recording too large. So dsim
- * writes a step with the input {@code message} for each valid message, and with the input {@code dropped} for invalid
- * bytes. For each block of a file, the recording then contains only the length and the hash.
- */
+/// Converts the steps of a live run to JSON and back. An input has a member for each component of its record.
+///
+/// The lines of a recording contain these fields:
+///
+/// - the first line: `recording` (the version of the format, which is 3), `dsim` (the release), `build`, `revisions`,
+///   `scenario`, `definition` (the scenario as `check --resolved` prints it), `nodes` (the addresses of the nodes),
+///   `options`, [`changes`][ScenarioChanges], and `asPlanned` and `withNetwork` if they are true
+/// - a step: `node`, `at` (nanoseconds since the start), `input`, `clock` (the time of day, if the actor has read it),
+///   `does` (a description of what the actor did), [`observerClock`][ObserverClock] (if the observer has read it)
+/// - the last line: `ended` (why the run ended), `at`, `steps`, `HostFindings`, `digest`, `sha256` (the hash of all
+///   lines)
+///
+/// The other fields of a step depend on its `input`:
+///
+/// - `start`: The node starts.
+/// - `accepted`: A peer connects. Each node numbers its connections from 1. Fields: `connection`, `peer`.
+/// - `bytes`: Bytes arrive on a connection. Fields: `connection`, `hex`.
+/// - `message`: A message arrives. The field `hex` contains the encoded message. Fields: `connection`, `hex`.
+/// - `dropped`: Bytes arrive that do not form a valid message. Fields: `connection`, `what`, `size`, `why`.
+/// - `ended`: A connection ends. Fields: `connection`, `why`, and for a [DisconnectCause] also `cause` and `detail`,
+///   and perhaps `retryAfter` in seconds.
+/// - `packet`: A datagram arrives. Fields: `peer`, `hex`.
+/// - `unsent`: A datagram could not be sent. Fields: `peer`, `why`.
+/// - `timer`: A timer fires. Timers are numbered in the order in which the node sets them. Fields: `number`.
+/// - `stored`: The node's storage answers. Fields: `hex`.
+/// - `planned`: dsim carries out a part of the request or the fault with this position in the scenario, from 0. Fields:
+///   `act`, `number`.
+///
+/// If a protocol transfers files, as BitTorrent does, the raw bytes would make the recording too large. So dsim writes
+/// a step with the input `message` for each valid message, and with the input `dropped` for invalid bytes. For each
+/// block of a file, the recording then contains only the length and the hash.
 final class StepJson {
 
     private static final String NODE = "node";
@@ -84,7 +72,7 @@ final class StepJson {
         return Ascii.toLowerCase(input.getSimpleName());
     }
 
-    /** Values of these types have the same name in all inputs. */
+    /// Values of these types have the same name in all inputs.
     private static String name(RecordComponent component) {
         Class<?> type = component.getType();
         if (type == ByteString.class) {

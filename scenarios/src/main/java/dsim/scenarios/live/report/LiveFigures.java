@@ -12,19 +12,19 @@ import dsim.scenarios.show.diagram.SpaceTimeRecorder;
 import dsim.trace.TraceSink;
 import java.util.List;
 
-/** Gives a live run or its replay the figures of a simulated run. Only {@code --svg} shows them. */
+/// Gives a live run or its replay the figures of a simulated run. Only `--svg` shows them.
 public final class LiveFigures {
 
     private final RunTimeline timeline = new RunTimeline();
 
-    /** Learns the names of other programs, as the diagram of a page does. */
+    /// Learns the names of other programs, as the diagram of a page does.
     private final SpaceTimeRecorder diagram = SpaceTimeRecorder.live();
 
     public List<TraceSink> listeners(Scenario scenario) {
         return List.of(LiveMessages.feeding(scenario, timeline), diagram.narrating(scenario));
     }
 
-    /** Adds the figures after the report's own. */
+    /// Adds the figures after the report's own.
     public Document addTo(Document report, RunResult run) {
         Document drawn = new RunReport(run)
                 .in(RunReport.World.LIVE)

@@ -40,13 +40,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Builds the report of a live run and of its replay, so that both give the same answer. */
+/// Builds the report of a live run and of its replay, so that both give the same answer.
 public final class LiveRunReport {
 
-    /** A host that was this late is mentioned in any report. */
+    /// A host that was this late is mentioned in any report.
     private static final Duration LONG_DELAY = Duration.ofSeconds(1);
 
-    /** A host that was this late is mentioned if a check has failed. */
+    /// A host that was this late is mentioned if a check has failed.
     private static final Duration SUSPECT_DELAY = Duration.ofMillis(100);
 
     private static final String TIMES_OF_DAY =
@@ -62,11 +62,9 @@ public final class LiveRunReport {
     private boolean isTruncated;
     private boolean predatesOffsets;
 
-    /**
-     * Prepares the report of a run that has ended.
-     *
-     * @param ofCommand the observer of a command such as {@code live bully}; empty for {@code live run}
-     */
+    /// Prepares the report of a run that has ended.
+    ///
+    /// @param ofCommand the observer of a command such as `live bully`; empty for `live run`
     public LiveRunReport(LivePlan plan, ScenarioChanges changes, LiveResult result, Optional<LiveObserver> ofCommand) {
         this.plan = plan;
         this.changes = changes;
@@ -76,7 +74,7 @@ public final class LiveRunReport {
         this.hasUsersChecks = ofCommand.isEmpty();
     }
 
-    /** Prepares the report of a replay. */
+    /// Prepares the report of a replay.
     public static LiveRunReport of(ReplayedRecording replay, Optional<LiveObserver> ofCommand) {
         LiveRunReport report =
                 new LiveRunReport(replay.recording().plan(), replay.recording().changes(), replay.result(), ofCommand);
@@ -86,10 +84,8 @@ public final class LiveRunReport {
         return report;
     }
 
-    /**
-     * Why the command has achieved nothing. A truncated recording has no failure, because the partner may have answered
-     * later.
-     */
+    /// Why the command has achieved nothing. A truncated recording has no failure, because the partner may have
+    /// answered later.
     public Optional<String> failure() {
         if (isTruncated) {
             return Optional.empty();
@@ -97,11 +93,9 @@ public final class LiveRunReport {
         return observer.failure().or(result::isolation).map(findings::explained);
     }
 
-    /**
-     * Builds the report.
-     *
-     * @param progress is informed if the command's own report takes long
-     */
+    /// Builds the report.
+    ///
+    /// @param progress is informed if the command's own report takes long
     public Document document(long wallMillis, Optional<SpaceTime> diagram, ProgressListener progress) {
         Optional<Document> own = ownReport(progress);
         Document ofRun = runReport()
@@ -166,10 +160,8 @@ public final class LiveRunReport {
         };
     }
 
-    /**
-     * A replay shows the player and the metrics of the run too. The answer and the verdict come from the command's own
-     * report.
-     */
+    /// A replay shows the player and the metrics of the run too. The answer and the verdict come from the command's own
+    /// report.
     private static Document withRun(Document own, Document ofRun) {
         Set<String> taken = JsonPrinter.object(own).keySet();
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
@@ -197,7 +189,7 @@ public final class LiveRunReport {
                 own.presentation());
     }
 
-    /** An old or truncated recording has no findings about unread messages, but its events still count them. */
+    /// An old or truncated recording has no findings about unread messages, but its events still count them.
     private Document withUnread(Document report) {
         Measured dropped = result.run().metrics().get("dropped.by-reason");
         UnreadMessages unread = findings.unread().count() > 0 || dropped == null
@@ -247,9 +239,7 @@ public final class LiveRunReport {
                 : answering(report, "The scenario's network has lost " + Numbers.counted(lost, "message") + ".");
     }
 
-    /**
-     * A check of the final state may fail only because {@code --for} has ended the run before the end of its scenario.
-     */
+    /// A check of the final state may fail only because `--for` has ended the run before the end of its scenario.
     private Document withEarlyEnd(Document report) {
         RunResult run = result.run();
         List<Verdict> failures = FailureStory.failures(run);
@@ -273,10 +263,8 @@ public final class LiveRunReport {
                         + ", which may be why it fails. Run it for longer.");
     }
 
-    /**
-     * The report of a truncated recording reads as if the run had been stopped there, but nobody knows how the run went
-     * on.
-     */
+    /// The report of a truncated recording reads as if the run had been stopped there, but nobody knows how the run
+    /// went on.
     private Document withoutVerdict(Document ofPart) {
         Document report = answering(
                 ofPart,
@@ -288,10 +276,8 @@ public final class LiveRunReport {
         return report.withVerdict(Status.INCONCLUSIVE, summary);
     }
 
-    /**
-     * Adds whom the run has reached, and the observer's warnings. If a run has failed before it knew a peer, its
-     * failure says enough.
-     */
+    /// Adds whom the run has reached, and the observer's warnings. If a run has failed before it knew a peer, its
+    /// failure says enough.
     private Document withPeers(Document report) {
         if (!(observer instanceof AdvisingObserver adviser)) {
             return report;
@@ -331,9 +317,7 @@ public final class LiveRunReport {
                 "dsim fell up to " + RunText.time(nanos) + " behind on this machine, which may have caused timeouts.");
     }
 
-    /**
-     * Adds sentences to the answer of a report. If the report had no answer, its short form still shows all sections.
-     */
+    /// Adds sentences to the answer of a report. If the report had no answer, its short form still shows all sections.
     public static Document answering(Document report, String... sentences) {
         boolean hasAnswer = report.sections().stream().anyMatch(Answer.class::isInstance);
         return report.with(

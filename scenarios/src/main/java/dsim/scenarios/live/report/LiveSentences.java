@@ -9,13 +9,11 @@ import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The sentences that a live run and its replay add to the narration: the requests that a server gets, and the first
- * lost datagrams.
- */
+/// The sentences that a live run and its replay add to the narration: the requests that a server gets, and the first
+/// lost datagrams.
 public final class LiveSentences implements Function<TraceEvent, Optional<String>> {
 
-    /** The reasons for which the scenario's network drops a datagram. */
+    /// The reasons for which the scenario's network drops a datagram.
     static final ImmutableSet<String> LOSSES =
             ImmutableSet.of(DropReason.LOSS.toString(), DropReason.CUT.toString(), DropReason.QUEUE_FULL.toString());
 

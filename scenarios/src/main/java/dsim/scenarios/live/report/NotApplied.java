@@ -10,15 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Finds the parts of a scenario that a live run has not applied, for the line "Not tested" and the JSON field
- * {@code notApplied}.
- */
+/// Finds the parts of a scenario that a live run has not applied, for the line "Not tested" and the JSON field
+/// `notApplied`.
 final class NotApplied {
 
     private NotApplied() {}
 
-    /** A phrase for each such part, by the part's key in scenarios. */
+    /// A phrase for each such part, by the part's key in scenarios.
     static ImmutableMap<String, String> in(LivePlan plan, Scenario scenario, boolean areOffsetsApplied) {
         ImmutableMap.Builder<String, String> parts = ImmutableMap.builder();
         if (!plan.hasNetwork() && !scenario.groups().stream().allMatch(LivePlan::usesTcp)) {

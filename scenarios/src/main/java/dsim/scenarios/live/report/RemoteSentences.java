@@ -19,10 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Tells what the nodes of a {@link Placement} learn of other processes: the first message from each node, and who holds
- * a role there.
- */
+/// Tells what the nodes of a [Placement] learn of other processes: the first message from each node, and who holds a
+/// role there.
 public final class RemoteSentences implements Function<TraceEvent, List<String>> {
 
     private final SharedAggregates aggregates = new SharedAggregates();
@@ -30,7 +28,7 @@ public final class RemoteSentences implements Function<TraceEvent, List<String>>
     private final Map<RoleTracker, Optional<String>> lastBeliefs = new HashMap<>();
     private final Set<Address> unheard = new HashSet<>();
 
-    /** The nodes of other processes by their identities, which is all that a tracker knows of them. */
+    /// The nodes of other processes by their identities, which is all that a tracker knows of them.
     private final Map<String, Address> remote = new HashMap<>();
 
     private RemoteSentences(Placement placement, Scenario scenario) {
@@ -44,7 +42,7 @@ public final class RemoteSentences implements Function<TraceEvent, List<String>>
         remote.values().removeIf(placement::runs);
     }
 
-    /** The sentences about each event of a run; none if the plan has no placement. */
+    /// The sentences about each event of a run; none if the plan has no placement.
     public static Function<TraceEvent, List<String>> of(LivePlan plan, Scenario scenario) {
         return plan.placement().isPresent()
                 ? new RemoteSentences(plan.placement().get(), scenario)
@@ -70,7 +68,7 @@ public final class RemoteSentences implements Function<TraceEvent, List<String>>
         return sentences;
     }
 
-    /** A node may begin with a configured leader, whose process need not even run. */
+    /// A node may begin with a configured leader, whose process need not even run.
     private String belief(Address holder, String role) {
         return (unheard.contains(holder) ? "assumes that " : "learns that ")
                 + holder.host()

@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/** The metrics that two runs have in common, the most telling first. */
+/// The metrics that two runs have in common, the most telling first.
 public record ComparedMetrics(ImmutableList<Pair> pairs) {
 
     private static final String ALPHA = "overlay.alpha";
     private static final String QUOTED_ALPHA = ALPHA + ".quoted";
 
-    /** The values of one metric in both runs. */
+    /// The values of one metric in both runs.
     public record Pair(String name, String unit, Value a, Value b) {
 
         public String label() {
@@ -42,7 +42,7 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
         }
     }
 
-    /** Compares two results. The run, which belongs to either result, gives the order and the units. */
+    /// Compares two results. The run, which belongs to either result, gives the order and the units.
     public static ComparedMetrics of(RunResult run, Results a, Results b) {
         ImmutableList.Builder<Pair> pairs = ImmutableList.builder();
         for (Results.Key key : keysOf(run)) {
@@ -62,9 +62,7 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
         return new ComparedMetrics(pairs.build());
     }
 
-    /**
-     * The values to compare. The quoted α comes before the usual fit, and a metric's measured parts follow the metric.
-     */
+    /// The values to compare. The quoted α comes before the usual fit, and a metric's measured parts follow the metric.
     private static Collection<Results.Key> keysOf(RunResult run) {
         Map<String, Results.Key> keys = new LinkedHashMap<>();
         for (String name : inOrder(run)) {
@@ -78,14 +76,12 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
         return keys.values();
     }
 
-    /** Whether a name is the name of a metric, or of one of its parts. */
+    /// Whether a name is the name of a metric, or of one of its parts.
     private static boolean isWithin(String name, String metric) {
         return name.equals(metric) || name.startsWith(metric + ".");
     }
 
-    /**
-     * The lab's own number, the metrics that the scenario names, the metrics of its algorithms, and then all others.
-     */
+    /// The lab's own number, the metrics that the scenario names, the metrics of its algorithms, and then all others.
     private static List<String> inOrder(RunResult run) {
         Scenario scenario = run.scenario();
         return Streams.concat(
@@ -117,10 +113,8 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
                 metric.unit().symbol());
     }
 
-    /**
-     * The metrics that a recording and its model measure alike. The model's totals include the servers that it adds,
-     * and the model knows values that a live run cannot know.
-     */
+    /// The metrics that a recording and its model measure alike. The model's totals include the servers that it adds,
+    /// and the model knows values that a live run cannot know.
     ComparedMetrics ofRecording(Scenario recorded, Scenario model) {
         boolean addsServers = model.groups().size() > recorded.groups().size();
         return new ComparedMetrics(pairs.stream()
@@ -130,7 +124,7 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
                 .collect(ImmutableList.toImmutableList()));
     }
 
-    /** Warns if the shown metrics include an α that was fitted to too few peers in either run. */
+    /// Warns if the shown metrics include an α that was fitted to too few peers in either run.
     static Optional<String> caveat(List<Pair> shown, Results a, Results b) {
         Results.Key peers = new Results.Key(Results.METRICS, "overlay.edges", "peers");
         boolean hasFewPeers = Stream.of(a, b)
@@ -140,7 +134,7 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
                 : Optional.empty();
     }
 
-    /** Whether the most telling metric is zero in both runs. */
+    /// Whether the most telling metric is zero in both runs.
     boolean beginsWithZeros() {
         return pairs.stream()
                 .limit(1)
@@ -151,10 +145,8 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
         return pairs.stream().filter(Pair::differs).toList();
     }
 
-    /**
-     * The first metric, even if it is equal in both runs, and then the metrics that differ. Each comes with its parts,
-     * which do not count. A part counts like a metric if its metric has not been chosen before it.
-     */
+    /// The first metric, even if it is equal in both runs, and then the metrics that differ. Each comes with its parts,
+    /// which do not count. A part counts like a metric if its metric has not been chosen before it.
     public List<Pair> leading(int count) {
         List<String> chosen = new ArrayList<>();
         for (Pair pair : pairs) {

@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/**
- * The place at which two runs part.
- *
- * @param inA some events of the first run, which include its first different event
- * @param inB the events of the second run, from the same event number on
- * @param at the position of the first different event in both lists
- */
+/// The place at which two runs part.
+///
+/// @param inA some events of the first run, which include its first different event
+/// @param inB the events of the second run, from the same event number on
+/// @param at the position of the first different event in both lists
 public record FirstDifference(ImmutableList<TraceEvent> inA, ImmutableList<TraceEvent> inB, int at) {
 
     private static final int EVENT_TEXT_MAX = 120;
@@ -31,7 +29,7 @@ public record FirstDifference(ImmutableList<TraceEvent> inA, ImmutableList<Trace
         return new FirstDifference(inA, inB, at);
     }
 
-    /** The time of the earlier of the two different events; empty if the texts of all events are equal. */
+    /// The time of the earlier of the two different events; empty if the texts of all events are equal.
     OptionalLong nanos() {
         return Stream.of(inA, inB)
                 .filter(events -> at < events.size())
@@ -39,7 +37,7 @@ public record FirstDifference(ImmutableList<TraceEvent> inA, ImmutableList<Trace
                 .min();
     }
 
-    /** Says when the runs part, and what happens next in each run; empty if that is unknown. */
+    /// Says when the runs part, and what happens next in each run; empty if that is unknown.
     public String sentence(String nameOfA, String nameOfB) {
         if (nanos().isEmpty()) {
             return "";
@@ -66,7 +64,7 @@ public record FirstDifference(ImmutableList<TraceEvent> inA, ImmutableList<Trace
         return words(events.get(at)) + (time.equals(RunText.time(nanos().orElseThrow())) ? "" : " at " + time);
     }
 
-    /** Whether both runs go on with the same type of subject, so that only its content tells them apart. */
+    /// Whether both runs go on with the same type of subject, so that only its content tells them apart.
     private boolean differsInContent() {
         if (at >= Math.min(inA.size(), inB.size())) {
             return false;

@@ -37,13 +37,13 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Puts a changed run beside the run without the change, over the same {@link Span}. */
+/// Puts a changed run beside the run without the change, over the same [Span].
 public final class SavedComparison {
 
     private static final int METRICS_MAX = 3;
     private static final Results.Key VERDICT = Results.Key.of(Results.VERDICT);
 
-    /** The sections with which the short answer ends, and the sections of the full report. */
+    /// The sections with which the short answer ends, and the sections of the full report.
     private final List<Section> closing = new ArrayList<>();
 
     private final List<Section> sections = new ArrayList<>();
@@ -66,10 +66,8 @@ public final class SavedComparison {
         this.interruption = interruption;
     }
 
-    /**
-     * Compares a run with the record or recording that it was made from. Returns a function that adds the result to a
-     * report.
-     */
+    /// Compares a run with the record or recording that it was made from. Returns a function that adds the result to a
+    /// report.
     public static UnaryOperator<Document> of(Request request, RunResult now, TraceSink interruption) {
         if (!(request.source() instanceof SavedSource)) {
             return UnaryOperator.identity();
@@ -98,7 +96,7 @@ public final class SavedComparison {
         return comparison::addTo;
     }
 
-    /** Most corrections concern rare cases, so the old behaviour is mentioned only if the corrected run differs. */
+    /// Most corrections concern rare cases, so the old behaviour is mentioned only if the corrected run differs.
     private void addIfItMatters(OldBehaviour old) {
         Request corrected = old.corrected();
         if (corrected.compiles()
@@ -119,7 +117,7 @@ public final class SavedComparison {
         addTable(name, heading, Span.of(other), results, metrics);
     }
 
-    /** The stored numbers serve only if they cover the same time, and if dsim still measures them in the same way. */
+    /// The stored numbers serve only if they cover the same time, and if dsim still measures them in the same way.
     private void compare(RecordedRun saved) {
         Results stored = saved.stored().results();
         Span span =
@@ -183,14 +181,14 @@ public final class SavedComparison {
         }
     }
 
-    /** Neither a record nor a result contains events, so the run is repeated, but only as far as they are needed. */
+    /// Neither a record nor a result contains events, so the run is repeated, but only as far as they are needed.
     private ImmutableList<TraceEvent> events(Scenario scenario, Digest.Checkpoints.Span between) {
         EventWindow window = new EventWindow(between.after(), between.upTo());
         ScenarioRun.judge(scenario, window, new StopAfter(between::upTo), interruption);
         return window.events();
     }
 
-    /** If a recorded market offers nothing in either run, the short answer leaves out the comparison of zeros. */
+    /// If a recorded market offers nothing in either run, the short answer leaves out the comparison of zeros.
     private void addTable(String name, String heading, Span span, Results other, ComparedMetrics metrics) {
         Table.Builder table = Table.titled(
                 "comparison",
@@ -217,7 +215,7 @@ public final class SavedComparison {
         }
     }
 
-    /** The options by which the user has changed the saved run. Another end applies to both compared runs. */
+    /// The options by which the user has changed the saved run. Another end applies to both compared runs.
     private List<String> changingOptions() {
         List<Edit> shared = baseline.sharedEdits();
         Stream<String> ofEdits = request.newEdits().stream()

@@ -11,19 +11,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The run with which a changed run is compared. It goes on as long as the changed run, but only the user can cut it
- * short: if the changed run has simply finished sooner, cutting the slower run would hide its cost.
- *
- * @param before the request without the change
- * @param result the result of the changed request
- */
+/// The run with which a changed run is compared. It goes on as long as the changed run, but only the user can cut it
+/// short: if the changed run has simply finished sooner, cutting the slower run would hide its cost.
+///
+/// @param before the request without the change
+/// @param result the result of the changed request
 record UnchangedRun(Request before, Request changed, RunResult result) {
 
-    /**
-     * A market's fee decides which opportunities exist. So what a worse network misses shows only if both runs pay the
-     * same fee.
-     */
+    /// A market's fee decides which opportunities exist. So what a worse network misses shows only if both runs pay the
+    /// same fee.
     List<Edit> sharedEdits() {
         List<Edit> change = changed.newEdits().stream()
                 .filter(edit -> !before.edits().contains(edit))
@@ -36,19 +32,19 @@ record UnchangedRun(Request before, Request changed, RunResult result) {
         return changesBoth && before.with(fees).compiles() ? fees : List.of();
     }
 
-    /** Tells the reader about the {@link #sharedEdits}. */
+    /// Tells the reader about the [#sharedEdits].
     Optional<String> remark() {
         return sharedEdits().stream()
                 .reduce((_, later) -> later)
                 .map(fee -> "Both runs pay the new fee of " + fee.text() + ".");
     }
 
-    /** The request with its own end. */
+    /// The request with its own end.
     Request whole() {
         return before.with(sharedEdits());
     }
 
-    /** Whether a whole run of this span can be compared as it is. Otherwise, use {@link #withSameEnd}. */
+    /// Whether a whole run of this span can be compared as it is. Otherwise, use [#withSameEnd].
     boolean accepts(Span whole) {
         Stop stop = result.scenario().stop();
         Optional<Duration> latestEnd = stop.latest().or(stop::at);
@@ -57,7 +53,7 @@ record UnchangedRun(Request before, Request changed, RunResult result) {
         return isCut ? whole.isLike(Span.of(result)) : whole.covers(result);
     }
 
-    /** The request with the end of the changed run. */
+    /// The request with the end of the changed run.
     Request withSameEnd() {
         return whole().withEndOf(changed, Duration.ofNanos(result.virtualNanos()));
     }
@@ -67,7 +63,7 @@ record UnchangedRun(Request before, Request changed, RunResult result) {
         return accepts(Span.of(whole)) ? whole : ScenarioRun.evaluate(scenarioOf(withSameEnd()), listener);
     }
 
-    /** Compiles a request without warnings, because the user has not asked for this run. */
+    /// Compiles a request without warnings, because the user has not asked for this run.
     static Scenario scenarioOf(Request request) {
         Scenario scenario = request.read().orThrow();
         return request.end().map(scenario::until).orElse(scenario);

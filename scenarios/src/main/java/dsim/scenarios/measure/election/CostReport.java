@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
-/** The tables and the chart of the study. */
+/// The tables and the chart of the study.
 record CostReport(String name, Experiment experiment, List<CostRow> rows) {
 
     Document document() {
@@ -104,7 +104,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         return table.build();
     }
 
-    /** The cost of a row's elections; empty if a part of it is in doubt. */
+    /// The cost of a row's elections; empty if a part of it is in doubt.
     private Optional<Summary> total(CostRow row) {
         return wording().hasTotals() ? row.messages() : Optional.empty();
     }
@@ -126,7 +126,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         return Value.of(setup.scenario().network().base().loss().share(), 4);
     }
 
-    /** The numbers of both tables, for JSON. */
+    /// The numbers of both tables, for JSON.
     private Table sizes() {
         Table.Columns<CostRow> table = Table.of("sizes", "", rows)
                 .numbers("live", "", CostRow::size)

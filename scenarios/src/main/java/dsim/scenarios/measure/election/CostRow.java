@@ -5,20 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/**
- * The runs with one size and one loss. The statistics cover only the finished elections, because giving up is no cheap
- * election.
- */
+/// The runs with one size and one loss. The statistics cover only the finished elections, because giving up is no cheap
+/// election.
 record CostRow(Trial.Setup setup, List<Trial> trials) {
 
     int size() {
         return setup.size();
     }
 
-    /**
-     * The number of runs whose election was cut off. A run without the planned election is neither finished nor
-     * unfinished.
-     */
+    /// The number of runs whose election was cut off. A run without the planned election is neither finished nor
+    /// unfinished.
     long unfinished() {
         return trials.stream()
                 .filter(trial -> trial.abort().isPresent() || (trial.count().isPresent() && !trial.isFinished()))
@@ -36,7 +32,7 @@ record CostRow(Trial.Setup setup, List<Trial> trials) {
                 .toList();
     }
 
-    /** The node that has started every finished election alone. */
+    /// The node that has started every finished election alone.
     Optional<String> starter() {
         List<Optional<String>> starters =
                 finished().stream().map(ElectionCount::starter).distinct().toList();
@@ -50,7 +46,7 @@ record CostRow(Trial.Setup setup, List<Trial> trials) {
                 .toList();
     }
 
-    /** The types that answer an ELECTION, if dsim cannot tell whether they count. */
+    /// The types that answer an ELECTION, if dsim cannot tell whether they count.
     List<String> doubtfulAnswers() {
         return finished().stream()
                 .flatMap(count -> count.doubtfulAnswers().stream())
@@ -75,12 +71,12 @@ record CostRow(Trial.Setup setup, List<Trial> trials) {
         return values.length == 0 ? Optional.empty() : Optional.of(Summary.of(values));
     }
 
-    /** The textbook's worst case of Bully. */
+    /// The textbook's worst case of Bully.
     long bully() {
         return size() * (size() + 1L);
     }
 
-    /** The textbook's worst case of the ring, in which all nodes start an election. */
+    /// The textbook's worst case of the ring, in which all nodes start an election.
     long ring() {
         return size() * (2L * size() + 1);
     }

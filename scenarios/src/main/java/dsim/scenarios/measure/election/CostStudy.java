@@ -29,13 +29,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Runs a user's election for each size, loss and seed. */
+/// Runs a user's election for each size, loss and seed.
 public final class CostStudy {
     private static final ImmutableList<Integer> SIZES = ImmutableList.of(4, 8, 16);
     private static final Range<Long> SEEDS_OF_ACTORS = new Range<>(1L, 10L);
     private static final Range<Long> SEEDS_OF_PROGRAMS = new Range<>(1L, 5L);
 
-    /** Runs a scenario with some listeners. It throws a {@code CancellationException} after Ctrl-C. */
+    /// Runs a scenario with some listeners. It throws a `CancellationException` after Ctrl-C.
     public interface Simulator {
         RunResult run(Scenario scenario, Iterable<TraceSink> listeners);
     }
@@ -47,7 +47,7 @@ public final class CostStudy {
     private final Simulator simulator;
     private final Experiment experiment;
 
-    /** Runs the unchanged scenario once. Throws a {@code UsageException} if the run shows no election. */
+    /// Runs the unchanged scenario once. Throws a `UsageException` if the run shows no election.
     public CostStudy(Workspace workspace, Request request, Scenario scenario, Simulator simulator) {
         this.workspace = workspace;
         // Resizing moves faults with --set, which cannot refer to a fault that a short option adds.
@@ -63,7 +63,7 @@ public final class CostStudy {
         return edit.shortOption().isEmpty() && !edit.given().namesPath();
     }
 
-    /** Carries out the runs, and reports on them. */
+    /// Carries out the runs, and reports on them.
     public Document report(Elections.Options options, Trials executor, Consent consent) {
         List<Trial.Setup> setups = setups(options);
         Range<Long> seeds =
@@ -143,7 +143,7 @@ public final class CostStudy {
                 planned.setup(), planned.seed(), count, hasMissedLeader, abort, Trial.failureOf(run.asWritten()));
     }
 
-    /** The command for the smallest run that went wrong, or else for a run of the largest size. */
+    /// The command for the smallest run that went wrong, or else for a run of the largest size.
     private Command runCommand(List<CostRow> rows, Consent consent) {
         Trial shown = rows.stream()
                 .flatMap(row -> row.trials().stream())

@@ -17,23 +17,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A run with the count of its whole election. The scenario first runs as it is written, because its checks apply only
- * to that run. If the election is not over when the run ends or the leader returns, the scenario runs again, for longer
- * and without that return.
- *
- * @param asWritten the result of the unchanged scenario
- * @param abort the exception or limit that has cut the count short
- * @param hasRecognizedMessage whether the nodes have sent any election message, even outside the counted period
- */
+/// A run with the count of its whole election. The scenario first runs as it is written, because its checks apply only
+/// to that run. If the election is not over when the run ends or the leader returns, the scenario runs again, for
+/// longer and without that return.
+///
+/// @param asWritten the result of the unchanged scenario
+/// @param abort the exception or limit that has cut the count short
+/// @param hasRecognizedMessage whether the nodes have sent any election message, even outside the counted period
 record CountedRun(RunResult asWritten, ElectionCount count, Optional<String> abort, boolean hasRecognizedMessage) {
 
-    /**
-     * Runs a scenario.
-     *
-     * @param awaitsCrash false to count the whole run even if a leader crashes
-     * @param listeners receive the events of the unchanged scenario
-     */
+    /// Runs a scenario.
+    ///
+    /// @param awaitsCrash false to count the whole run even if a leader crashes
+    /// @param listeners receive the events of the unchanged scenario
     static CountedRun of(
             Scenario scenario, boolean awaitsCrash, CostStudy.Simulator simulator, TraceSink... listeners) {
         ElectionCounter counter = new ElectionCounter(scenario, awaitsCrash, Optional.empty());
@@ -68,14 +64,14 @@ record CountedRun(RunResult asWritten, ElectionCount count, Optional<String> abo
         return new CountedRun(asWritten, count, abort, counter.hasRecognizedMessage());
     }
 
-    /** The count of the written run stands, unless the election has needed the longer run to finish. */
+    /// The count of the written run stands, unless the election has needed the longer run to finish.
     private static ElectionCount withoutCrash(ElectionCount written, ElectionCount longer) {
         boolean isWhole =
                 written.messages() == longer.messages() && written.objection().isEmpty();
         return longer.isFinished() && !isWhole ? longer : written.endingAs(longer.ending());
     }
 
-    /** The faults of a run without the leader's restart. Other nodes that the same fault has restarted still return. */
+    /// The faults of a run without the leader's restart. Other nodes that the same fault has restarted still return.
     private static FaultSchedule without(ElectionCounter.Return restart, FaultReport faults) {
         ImmutableList.Builder<FaultSchedule.Entry> kept = ImmutableList.builder();
         for (FaultReport.Line line : faults.lines()) {

@@ -11,18 +11,16 @@ import dsim.trace.Routine;
 import dsim.trace.TraceEvent;
 import java.util.function.Predicate;
 
-/**
- * The ways to tell the messages of an election from heartbeats and other messages. The first rule that suits an
- * algorithm applies.
- */
+/// The ways to tell the messages of an election from heartbeats and other messages. The first rule that suits an
+/// algorithm applies.
 enum CountingRule {
-    /** A message counts if its sending raises the algorithm's metric {@code election.messages}. */
+    /// A message counts if its sending raises the algorithm's metric `election.messages`.
     METRIC,
-    /** Only {@code RequestVote} and the types of its answers count, as in Raft. */
+    /// Only `RequestVote` and the types of its answers count, as in Raft.
     VOTES,
-    /** The algorithm has a type such as {@code Election}, so the usual names count, as they do in programs. */
+    /// The algorithm has a type such as `Election`, so the usual names count, as they do in programs.
     NAMES,
-    /** Every message counts, unless it implements {@link Routine}. */
+    /// Every message counts, unless it implements [Routine].
     ALL_BUT_ROUTINE;
 
     static CountingRule of(Electors electors) {
@@ -36,10 +34,8 @@ enum CountingRule {
         return types.stream().anyMatch(ElectionVerbs::startsElection) ? NAMES : ALL_BUT_ROUTINE;
     }
 
-    /**
-     * Creates the filter of one run. It must be asked once about each sent message, after the aggregates have received
-     * the event.
-     */
+    /// Creates the filter of one run. It must be asked once about each sent message, after the aggregates have received
+    /// the event.
     Predicate<TraceEvent> filter(Electors electors, SharedAggregates shared) {
         return switch (this) {
             case METRIC ->
@@ -51,12 +47,12 @@ enum CountingRule {
         };
     }
 
-    /** Whether an uncounted message may still belong to the election, because only its name has excluded it. */
+    /// Whether an uncounted message may still belong to the election, because only its name has excluded it.
     boolean excludesByName(TraceEvent send) {
         return this == NAMES && !isRoutine(send.subject());
     }
 
-    /** Creates the listener of one run that finds answers with unusual names. */
+    /// Creates the listener of one run that finds answers with unusual names.
     UncountedMessages uncounted() {
         return this == NAMES ? new UncountedMessages(message -> !isRoutine(message)) : new UncountedMessages();
     }

@@ -4,23 +4,21 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import java.util.Optional;
 
-/**
- * The election of one run.
- *
- * @param leadersAtCrash how many nodes led when the count began at a crash; 0 if the count covers the whole run
- * @param live the nodes that survived the leader's crash, and the latecomers that took part. Without that crash, the
- *     live nodes at the end
- * @param counted the messages of the election, by type
- * @param others the other messages of the same period, by type
- * @param excludedByName the other messages that only their names exclude, up to the last counted message
- * @param doubtfulAnswers the other types that answer an ELECTION, if dsim cannot tell whether they count
- * @param starter the node that has started the election, if there was only one
- * @param secondsToAgree the time until the first agreement, since the leader's crash, or else since the first election
- *     message or the start of the last node, whichever came later; empty if the nodes never agreed
- * @param objection why the nodes did not agree when the count ended; empty if they did
- * @param hasSeveralElections whether the count of a whole run includes further joins, faults or separate elections
- * @param isOnRing whether every node has sent its election messages only to one or two neighbours
- */
+/// The election of one run.
+///
+/// @param leadersAtCrash how many nodes led when the count began at a crash; 0 if the count covers the whole run
+/// @param live the nodes that survived the leader's crash, and the latecomers that took part. Without that crash, the
+///     live nodes at the end
+/// @param counted the messages of the election, by type
+/// @param others the other messages of the same period, by type
+/// @param excludedByName the other messages that only their names exclude, up to the last counted message
+/// @param doubtfulAnswers the other types that answer an ELECTION, if dsim cannot tell whether they count
+/// @param starter the node that has started the election, if there was only one
+/// @param secondsToAgree the time until the first agreement, since the leader's crash, or else since the first election
+///     message or the start of the last node, whichever came later; empty if the nodes never agreed
+/// @param objection why the nodes did not agree when the count ended; empty if they did
+/// @param hasSeveralElections whether the count of a whole run includes further joins, faults or separate elections
+/// @param isOnRing whether every node has sent its election messages only to one or two neighbours
 record ElectionCount(
         int leadersAtCrash,
         int live,
@@ -35,14 +33,14 @@ record ElectionCount(
         boolean hasSeveralElections,
         boolean isOnRing) {
 
-    /** How a count has ended. Only a finished count is the cost of an election. */
+    /// How a count has ended. Only a finished count is the cost of an election.
     enum Completion {
         FINISHED,
-        /** The crashed leader has returned, so the run must be repeated without that return. */
+        /// The crashed leader has returned, so the run must be repeated without that return.
         CUT_OFF,
-        /** The nodes have agreed at some time, but were still electing at the limit. */
+        /// The nodes have agreed at some time, but were still electing at the limit.
         ENDLESS,
-        /** The nodes have agreed at some time, but have stopped electing without agreement. */
+        /// The nodes have agreed at some time, but have stopped electing without agreement.
         AGREEMENT_LOST,
         NEVER_AGREED
     }

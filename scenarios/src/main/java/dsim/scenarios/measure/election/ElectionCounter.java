@@ -31,25 +31,22 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Counts the election of one run, from the leader's first crash until the election is over. If no leader crashes, the
- * count covers the whole run.
- *
- * <p>A moment is <i>quiet</i> if all live nodes agree, and no election message is on its way. The election is over once
- * it has been quiet for the {@linkplain Electors#patience patience}, or when a fault or a latecomer meets a quiet
- * moment. Other faults belong to the election. Among actors, a false alarm after a lost probe counts as such a fault.
- * With programs, it would look like a further wave of the election.
- *
- * <p>A feigned failure of an actor counts as a fault too. {@link ElectionTraffic} says how long a lost message is on
- * its way.
- */
+/// Counts the election of one run, from the leader's first crash until the election is over. If no leader crashes, the
+/// count covers the whole run.
+///
+/// A moment is _quiet_ if all live nodes agree, and no election message is on its way. The election is over once it has
+/// been quiet for the [patience][Electors#patience], or when a fault or a latecomer meets a quiet moment. Other faults
+/// belong to the election. Among actors, a false alarm after a lost probe counts as such a fault. With programs, it
+/// would look like a further wave of the election.
+///
+/// A feigned failure of an actor counts as a fault too. [ElectionTraffic] says how long a lost message is on its way.
 final class ElectionCounter {
     private static final int MESSAGE_LIMIT_MIN = 5_000;
 
-    /** Nodes that have sent no election message for so long have stopped electing. */
+    /// Nodes that have sent no election message for so long have stopped electing.
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
-    /** A restart of the crashed leader before the election was over. It spoils the count. */
+    /// A restart of the crashed leader before the election was over. It spoils the count.
     record Return(Address leader, Duration at) {}
 
     private final Electors electors;
@@ -73,10 +70,10 @@ final class ElectionCounter {
     private final Multiset<String> others = LinkedHashMultiset.create();
     private final Multiset<String> excludedByName = LinkedHashMultiset.create();
 
-    /** The other messages that reply to an ELECTION. They count if their type turns out to be its answer. */
+    /// The other messages that reply to an ELECTION. They count if their type turns out to be its answer.
     private final Multiset<String> replies = LinkedHashMultiset.create();
 
-    /** These messages join {@link #excludedByName} only if another counted message follows. */
+    /// These messages join [#excludedByName] only if another counted message follows.
     private final Multiset<String> excludedSinceLastCounted = LinkedHashMultiset.create();
 
     private final Set<Address> crashedLeaders = new HashSet<>();
@@ -89,37 +86,31 @@ final class ElectionCounter {
     private boolean hasRecognizedMessage;
     private int messagesSinceChange;
 
-    /** Whether the next election message of a whole run belongs to a further election. */
+    /// Whether the next election message of a whole run belongs to a further election.
     private boolean hasNewOccasion;
 
     private boolean hasSeveralElections;
     private Optional<Double> secondsToAgree = Optional.empty();
 
-    /**
-     * The count when a fault or a latecomer met a quiet moment. It stands, unless the leader returns in the same
-     * instant.
-     */
+    /// The count when a fault or a latecomer met a quiet moment. It stands, unless the leader returns in the same
+    /// instant.
     private Optional<ElectionCount> beforeChange = Optional.empty();
 
-    /**
-     * Whether the network has lost a probe or another uncounted message since the actors first agreed on the new
-     * leader.
-     */
+    /// Whether the network has lost a probe or another uncounted message since the actors first agreed on the new
+    /// leader.
     private boolean hasLostProbe;
 
-    /** The count at the end of the last instant, if that instant was quiet and a probe had been lost. */
+    /// The count at the end of the last instant, if that instant was quiet and a probe had been lost.
     private Optional<ElectionCount> beforeFalseAlarm = Optional.empty();
 
     private Optional<Return> returnOfLeader = Optional.empty();
     private Optional<ElectionCount> ended = Optional.empty();
 
-    /**
-     * Creates the counter of a run.
-     *
-     * @param awaitsCrash false to count the whole run even if a leader crashes
-     * @param writtenEnd the original end of a scenario that was prolonged. The counter stops a prolonged run when the
-     *     count ends
-     */
+    /// Creates the counter of a run.
+    ///
+    /// @param awaitsCrash false to count the whole run even if a leader crashes
+    /// @param writtenEnd the original end of a scenario that was prolonged. The counter stops a prolonged run when the
+    ///     count ends
     ElectionCounter(Scenario scenario, boolean awaitsCrash, Optional<Duration> writtenEnd) {
         this.electors = Electors.of(scenario);
         this.nodes = electors.nodes();
@@ -150,7 +141,7 @@ final class ElectionCounter {
                 _ -> Optional.empty());
     }
 
-    /** The listeners of the run, in the order in which they must receive each event. */
+    /// The listeners of the run, in the order in which they must receive each event.
     ImmutableList<TraceSink> sinks() {
         return ImmutableList.<TraceSink>builder()
                 .add(this::beforeEvent)
@@ -196,10 +187,8 @@ final class ElectionCounter {
         return drop.reason().equals(DropReason.LOSS.toString()) && others.contains(MessageTypes.nameOf(drop.subject()));
     }
 
-    /**
-     * Handles a fault, a feigned failure or a latecomer. A node restarts or resumes before the event that ends its
-     * fault.
-     */
+    /// Handles a fault, a feigned failure or a latecomer. A node restarts or resumes before the event that ends its
+    /// fault.
     private void onChange() {
         if (quietSinceNanos.isPresent() && crashedLeaders.isEmpty()) {
             hasNewOccasion |= !counted.isEmpty();
@@ -287,10 +276,8 @@ final class ElectionCounter {
         }
     }
 
-    /**
-     * An election may grow exponentially, and programs would need hours to reach the limit of events. Even a careless
-     * Bully stays below n³.
-     */
+    /// An election may grow exponentially, and programs would need hours to reach the limit of events. Even a careless
+    /// Bully stays below n³.
     private void checkLimit() {
         long limit = Math.max(MESSAGE_LIMIT_MIN, LongMath.pow(nodes.size(), 3));
         if (++messagesSinceChange == limit) {
@@ -314,7 +301,7 @@ final class ElectionCounter {
         }
     }
 
-    /** Within an instant, the nodes may seem to agree just because a node has not yet reported its new state. */
+    /// Within an instant, the nodes may seem to agree just because a node has not yet reported its new state.
     private void onEndOfInstant() {
         if (crashedLeaders.isEmpty() || nowNanos == beginNanos) {
             participants = live.size();
@@ -338,9 +325,7 @@ final class ElectionCounter {
         return !lacksLeader() && agreed.holds() && !agreed.isVacuous();
     }
 
-    /**
-     * A user's own check may accept nodes that all follow a dead leader. Programs, however, may agree and then exit.
-     */
+    /// A user's own check may accept nodes that all follow a dead leader. Programs, however, may agree and then exit.
     private boolean lacksLeader() {
         return leaders.holders().isEmpty() && !electors.hasPrograms();
     }
@@ -352,12 +337,12 @@ final class ElectionCounter {
         return agreed.explanation() + (agreed.holds() && !agreed.advice().isEmpty() ? ". " + agreed.advice() : "");
     }
 
-    /** Whether the run has sent any election message, even outside the counted period. */
+    /// Whether the run has sent any election message, even outside the counted period.
     boolean hasRecognizedMessage() {
         return hasRecognizedMessage;
     }
 
-    /** Whether the count has ended before the run. */
+    /// Whether the count has ended before the run.
     boolean hasEnded() {
         return ended.isPresent();
     }
@@ -366,7 +351,7 @@ final class ElectionCounter {
         return returnOfLeader;
     }
 
-    /** The count of a run that has ended at a time. */
+    /// The count of a run that has ended at a time.
     ElectionCount result(long endNanos) {
         if (!hasEnded()) {
             advanceTo(endNanos);

@@ -19,37 +19,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Follows the election messages of a run: which messages are on their way, and between which nodes they travel.
- *
- * <p>A message that has not arrived also counts as on its way while its timeout runs, since a ring then passes it to
- * the next node. The timeout is the timer that a handler sets after sending a single message. A timer after a broadcast
- * is no timeout: the winner of Bully does not wait for the dead leader to receive its announcement.
- */
+/// Follows the election messages of a run: which messages are on their way, and between which nodes they travel.
+///
+/// A message that has not arrived also counts as on its way while its timeout runs, since a ring then passes it to the
+/// next node. The timeout is the timer that a handler sets after sending a single message. A timer after a broadcast is
+/// no timeout: the winner of Bully does not wait for the dead leader to receive its announcement.
 final class ElectionTraffic implements TraceSink {
 
-    /** The receiver is the name of a node, because the ports in the events of one message may differ. */
+    /// The receiver is the name of a node, because the ports in the events of one message may differ.
     private record Message(long id, String receiver) {}
 
     private record Timeout(Address node, Object timer) {}
 
-    /** The messages that the running handler has sent since it last set a timer. */
+    /// The messages that the running handler has sent since it last set a timer.
     private final List<Message> justSent = new ArrayList<>();
 
-    /** The messages that have not arrived, by their running timeouts. */
+    /// The messages that have not arrived, by their running timeouts.
     private final Map<Timeout, Message> awaited = new HashMap<>();
 
     private final Map<Message, Timeout> timeouts = new HashMap<>();
     private final Multiset<Message> underWay = LinkedHashMultiset.create();
     private final SetMultimap<String, String> receivers = LinkedHashMultimap.create();
 
-    /** The nodes that are paused or have no power. A message to these nodes may neither arrive nor fail. */
+    /// The nodes that are paused or have no power. A message to these nodes may neither arrive nor fail.
     private final Set<String> silent = new HashSet<>();
 
-    /** The nodes that have received an election message. */
+    /// The nodes that have received an election message.
     private final Set<String> reached = new HashSet<>();
 
-    /** The nodes that have sent an election message before they received one. */
+    /// The nodes that have sent an election message before they received one.
     private final Set<String> starters = new HashSet<>();
 
     void onElectionMessage(TraceEvent send) {
@@ -142,10 +140,8 @@ final class ElectionTraffic implements TraceSink {
         return starters.size() == 1 ? starters.stream().findFirst() : Optional.empty();
     }
 
-    /**
-     * Whether each live node has sent to one or two other live nodes, and no node to all of them, as Bully's winner
-     * does.
-     */
+    /// Whether each live node has sent to one or two other live nodes, and no node to all of them, as Bully's winner
+    /// does.
     boolean formsRing(Set<Address> nodes) {
         Set<String> live = ImmutableSet.copyOf(Iterables.transform(nodes, Address::host));
         return !live.isEmpty()

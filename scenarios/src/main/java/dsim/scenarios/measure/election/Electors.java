@@ -22,7 +22,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** The groups of a scenario that elect a leader, without servers such as a GCD. */
+/// The groups of a scenario that elect a leader, without servers such as a GCD.
 record Electors(ImmutableList<Group> groups) {
     static final String ROLE = "leader";
     static final String CHECK = "leader-agreed";
@@ -42,7 +42,7 @@ record Electors(ImmutableList<Group> groups) {
         return Scope.find(algorithm.roles(), RoleDefinition::name, ROLE);
     }
 
-    /** The group whose size the study varies. */
+    /// The group whose size the study varies.
     Group largest() {
         return Collections.max(groups, Comparator.comparingInt(Group::size));
     }
@@ -55,10 +55,8 @@ record Electors(ImmutableList<Group> groups) {
         return groups.stream().anyMatch(Group::runsPrograms);
     }
 
-    /**
-     * Says why nobody has noticed the leader's crash, if the nodes could probe their leader and none does. Has no full
-     * stop.
-     */
+    /// Says why nobody has noticed the leader's crash, if the nodes could probe their leader and none does. Has no full
+    /// stop.
     Optional<String> adviceOnProbes() {
         boolean lacksProbes = groups.stream()
                 .allMatch(group -> group.program().config() instanceof Probing config
@@ -69,20 +67,18 @@ record Electors(ImmutableList<Group> groups) {
                 : Optional.empty();
     }
 
-    /** How long an election must be quiet to be over. Programs get longer, because dsim cannot see their timeouts. */
+    /// How long an election must be quiet to be over. Programs get longer, because dsim cannot see their timeouts.
     Duration patience() {
         return Duration.ofSeconds(hasPrograms() ? 10 : 1);
     }
 
-    /** How long the study waits for an election after the end of its scenario. */
+    /// How long the study waits for an election after the end of its scenario.
     Duration overtime() {
         return Duration.ofMinutes(hasPrograms() ? 1 : 5);
     }
 
-    /**
-     * The algorithm that judges the election. The role and the check of programs also cover the actors that elect with
-     * them.
-     */
+    /// The algorithm that judges the election. The role and the check of programs also cover the actors that elect with
+    /// them.
     AlgorithmDefinition<?, ?, ?> algorithm() {
         return hasPrograms() ? ProgramAlgorithm.ALGORITHM : largest().algorithm();
     }

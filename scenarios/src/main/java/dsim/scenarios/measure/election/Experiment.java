@@ -11,13 +11,11 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.workspace.UsageException;
 import java.time.Duration;
 
-/**
- * The user's experiment, as a first run of the unchanged scenario shows it.
- *
- * @param crashesLeader whether the study counts the election after the leader's crash, and not the whole run
- * @param live the number of live nodes in that election
- * @param uncounted the types of the programs' messages in that run
- */
+/// The user's experiment, as a first run of the unchanged scenario shows it.
+///
+/// @param crashesLeader whether the study counts the election after the leader's crash, and not the whole run
+/// @param live the number of live nodes in that election
+/// @param uncounted the types of the programs' messages in that run
 record Experiment(
         Scenario scenario,
         Electors electors,
@@ -26,11 +24,9 @@ record Experiment(
         boolean isOnRing,
         UncountedMessages uncounted) {
 
-    /**
-     * Runs a scenario once.
-     *
-     * @throws UsageException if dsim recognizes no election in it
-     */
+    /// Runs a scenario once.
+    ///
+    /// @throws UsageException if dsim recognizes no election in it
     static Experiment of(Scenario scenario, CostStudy.Simulator simulator) {
         Electors electors = Electors.of(scenario);
         if (electors.groups().isEmpty()) {
@@ -61,7 +57,7 @@ record Experiment(
                 scenario, electors, isAimed || count.hasLeaderCrashed(), live, count.isOnRing(), uncounted);
     }
 
-    /** Whether the nodes agree only after the scenario's end. */
+    /// Whether the nodes agree only after the scenario's end.
     private static boolean endsTooEarly(Scenario scenario, ElectionCount written, CostStudy.Simulator simulator) {
         return !written.isFinished()
                 && CountedRun.of(scenario, /* awaitsCrash= */ false, simulator)
@@ -69,7 +65,7 @@ record Experiment(
                         .isFinished();
     }
 
-    /** Whether a crash names the role of the leader, and so finds the leader in a group of any size. */
+    /// Whether a crash names the role of the leader, and so finds the leader in a group of any size.
     static boolean aimsAtLeader(Scenario scenario) {
         return scenario.faults().entries().stream()
                 .map(FaultSchedule.Entry::fault)
@@ -107,7 +103,7 @@ record Experiment(
                         ".metric(\"election.messages\", Unit.COUNT, \"messages of elections\", MyCount::new)"));
     }
 
-    /** A time at which all nodes are running, halfway between the last start and the end. */
+    /// A time at which all nodes are running, halfway between the last start and the end.
     Duration timeForCrash() {
         Duration lastStart =
                 electors.groups().stream().flatMap(Group::startTimes).reduce(Duration.ZERO, Comparators::max);

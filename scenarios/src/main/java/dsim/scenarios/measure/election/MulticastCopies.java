@@ -6,15 +6,13 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Recognizes a multicast that goes to several sockets of one node. The trace shows a send for each socket, all with the
- * same payload object.
- */
+/// Recognizes a multicast that goes to several sockets of one node. The trace shows a send for each socket, all with
+/// the same payload object.
 final class MulticastCopies {
     private @Nullable Payload latest;
     private final Set<String> receivers = new HashSet<>();
 
-    /** Takes the next send of a run, and says whether its datagram has already been sent to that node. */
+    /// Takes the next send of a run, and says whether its datagram has already been sent to that node.
     @SuppressWarnings("ReferenceEquality") // an equal payload in another object is a further message
     boolean isFurtherCopy(TraceEvent send) {
         if (!(send.subject() instanceof Payload payload) || !payload.isDatagram()) {

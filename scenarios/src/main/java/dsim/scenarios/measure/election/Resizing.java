@@ -16,18 +16,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Gives a group another number of nodes. If the group then takes longer to start, everything after its start moves by
- * that time.
- */
+/// Gives a group another number of nodes. If the group then takes longer to start, everything after its start moves by
+/// that time.
 final class Resizing {
     private final Group group;
     private final int oldCount;
     private final int newCount;
 
-    /**
-     * When the last node of the unchanged group starts, apart from latecomers, which have a start time of their own.
-     */
+    /// When the last node of the unchanged group starts, apart from latecomers, which have a start time of their own.
     private final Duration lastStart;
 
     private final Duration delay;
@@ -44,12 +40,12 @@ final class Resizing {
         this.delay = group.start().every().multipliedBy(Math.max(0, added));
     }
 
-    /** Whether the scenario describes the group's nodes by a rule, and not one by one. */
+    /// Whether the scenario describes the group's nodes by a rule, and not one by one.
     static boolean isPossible(Group group) {
         return group.count().isPresent() && !(group.identity() instanceof Identity.Listed);
     }
 
-    /** Returns a request with more nodes in a group, or with fewer nodes if {@code added} is negative. */
+    /// Returns a request with more nodes in a group, or with fewer nodes if `added` is negative.
     static Request of(Request request, Group group, int added) {
         return added == 0 ? request : new Resizing(group, added).applyTo(request);
     }
@@ -94,7 +90,7 @@ final class Resizing {
         }
     }
 
-    /** A fault that lasts throughout the start of the group gets longer. */
+    /// A fault that lasts throughout the start of the group gets longer.
     private void moveFault(String path, Tree.Mapping fault) {
         moveKeys(path, fault, "at");
         time(fault, "at")

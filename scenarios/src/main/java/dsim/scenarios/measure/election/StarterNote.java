@@ -7,15 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Names the node that starts the elections of a sweep or a study, because their cost may depend on that node. */
+/// Names the node that starts the elections of a sweep or a study, because their cost may depend on that node.
 public final class StarterNote {
 
     private StarterNote() {}
 
-    /**
-     * The only node that a scenario asks to start an election; empty if it asks no node or several, or if a probe may
-     * start an election too.
-     */
+    /// The only node that a scenario asks to start an election; empty if it asks no node or several, or if a probe may
+    /// start an election too.
     public static Optional<String> plannedStarter(Scenario scenario) {
         boolean onlyElects = scenario.algorithms().stream()
                 .flatMap(algorithm -> algorithm.actions().stream())
@@ -32,11 +30,9 @@ public final class StarterNote {
                 : Optional.empty();
     }
 
-    /**
-     * Names the common starter, or else the first change of the starter. Empty if a row has no single starter.
-     *
-     * @param starters the starter of each row, by a phrase such as "4 nodes"
-     */
+    /// Names the common starter, or else the first change of the starter. Empty if a row has no single starter.
+    ///
+    /// @param starters the starter of each row, by a phrase such as "4 nodes"
     public static String of(Map<String, Optional<String>> starters, Scenario scenario) {
         if (starters.isEmpty() || starters.containsValue(Optional.empty())) {
             return "";

@@ -8,13 +8,11 @@ import dsim.scenarios.run.RunResult;
 import java.util.Comparator;
 import java.util.Optional;
 
-/**
- * One run of the study.
- *
- * @param hasMissedLeader whether the leader should have crashed, but no crash has hit a leader
- * @param abort the exception or limit that has cut the count short
- * @param failure the first failed check of the scenario, with its explanation
- */
+/// One run of the study.
+///
+/// @param hasMissedLeader whether the leader should have crashed, but no crash has hit a leader
+/// @param abort the exception or limit that has cut the count short
+/// @param failure the first failed check of the scenario, with its explanation
 record Trial(
         Setup setup,
         long seed,
@@ -23,15 +21,13 @@ record Trial(
         Optional<String> abort,
         Optional<String> failure) {
 
-    /**
-     * The scenario for one row of the report.
-     *
-     * @param size the wanted number of live nodes
-     * @param loss the share of lost messages; empty for the scenario's own loss
-     */
+    /// The scenario for one row of the report.
+    ///
+    /// @param size the wanted number of live nodes
+    /// @param loss the share of lost messages; empty for the scenario's own loss
     record Setup(int size, Optional<Double> loss, Request request, Scenario scenario) {
 
-        /** Such as {@code 16 nodes and 5 % loss}. */
+        /// Such as `16 nodes and 5 % loss`.
         String phrase() {
             return Numbers.counted(size, "node")
                     + lossText().map(text -> " and " + text + " loss").orElse("");
@@ -42,7 +38,7 @@ record Trial(
         }
     }
 
-    /** An exception or a limit adds one verdict beyond the scenario's checks. */
+    /// An exception or a limit adds one verdict beyond the scenario's checks.
     static Optional<String> abortOf(RunResult run) {
         return run.verdicts().stream()
                 .skip(run.scenario().claims().size())
@@ -57,12 +53,12 @@ record Trial(
                 .map(verdict -> verdict.name() + ": " + verdict.explanation());
     }
 
-    /** Whether the faults have left another number of live nodes than the study wanted. */
+    /// Whether the faults have left another number of live nodes than the study wanted.
     boolean hasOtherSize() {
         return abort.isEmpty() && !hasMissedLeader && observed.live() != setup.size();
     }
 
-    /** The count; empty if the run did not hold the election that the study asks about. */
+    /// The count; empty if the run did not hold the election that the study asks about.
     Optional<ElectionCount> count() {
         return abort.isPresent() || hasMissedLeader || hasOtherSize() ? Optional.empty() : Optional.of(observed);
     }

@@ -26,20 +26,18 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/**
- * The report of a power-law study.
- *
- * @param name the name of the data, such as a file name
- * @param read what was read from it, and what was left out
- */
+/// The report of a power-law study.
+///
+/// @param name the name of the data, such as a file name
+/// @param read what was read from it, and what was left out
 public record PowerLawReport(String name, String read, Tally tally, PowerLawStudy.Plan plan, PowerLawStudy study) {
 
-    /** The scale as text: discrete or continuous. */
+    /// The scale as text: discrete or continuous.
     public String scale() {
         return plan.scale() == Scale.DISCRETE ? "discrete" : "continuous";
     }
 
-    /** The machine-readable results. {@code lr}: Vuong's normalised ratios, positive if they favour the power law. */
+    /// The machine-readable results. `lr`: Vuong's normalised ratios, positive if they favour the power law.
     private ImmutableList<Fact> numbers() {
         PowerLawFit fit = study.fit();
         return ImmutableList.of(
@@ -208,7 +206,7 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
         };
     }
 
-    /** Each distinct value with its count, its empirical CCDF, and the CCDF of each fitted distribution. */
+    /// Each distinct value with its count, its empirical CCDF, and the CCDF of each fitted distribution.
     private Table data() {
         PowerLawFit fit = study.fit();
         return Table.of(
@@ -230,7 +228,7 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
                 .build();
     }
 
-    /** The share of values that a distribution expects from a value up; none below x<sub>min</sub>. */
+    /// The share of values that a distribution expects from a value up; none below x<sub>min</sub>.
     private Value share(TailLaw law, double value) {
         PowerLawFit fit = study.fit();
         return value < fit.xMin() ? Value.NONE : Value.of((double) fit.tail() / fit.n() * law.survival(value), 6);

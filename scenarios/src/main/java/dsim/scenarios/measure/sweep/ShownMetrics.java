@@ -7,14 +7,12 @@ import dsim.scenarios.measure.sweep.SweepReport.Point;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The metrics that a sweep shows. The time of a file's distribution is only the time of the slowest group, so the times
- * of the groups take its place, and it comes last.
- *
- * @param all the metrics of the whole report
- * @param brief the metrics of the short answer
- * @param leading the metrics that get the first charts, and a sentence about their trend
- */
+/// The metrics that a sweep shows. The time of a file's distribution is only the time of the slowest group, so the
+/// times of the groups take its place, and it comes last.
+///
+/// @param all the metrics of the whole report
+/// @param brief the metrics of the short answer
+/// @param leading the metrics that get the first charts, and a sentence about their trend
 record ShownMetrics(ImmutableList<String> all, ImmutableList<String> brief, ImmutableList<String> leading) {
 
     static final String DISTRIBUTION_TIME = "distribution.time";
@@ -33,7 +31,7 @@ record ShownMetrics(ImmutableList<String> all, ImmutableList<String> brief, Immu
         return new ShownMetrics(all, all.subList(0, columns), leading);
     }
 
-    /** The parts of a metric that has a part for each group; otherwise the metric itself. */
+    /// The parts of a metric that has a part for each group; otherwise the metric itself.
     private static Stream<String> byGroup(String metric, List<Point> points) {
         List<String> parts = points.stream()
                 .flatMap(point -> point.values().keySet().stream())

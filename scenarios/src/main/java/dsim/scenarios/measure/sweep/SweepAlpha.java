@@ -13,7 +13,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The exponent α in a sweep of a gossip network, with its caveats. */
+/// The exponent α in a sweep of a gossip network, with its caveats.
 final class SweepAlpha {
     private static final String METRIC = "overlay.alpha";
     private static final String QUOTED = METRIC + ".quoted";
@@ -22,12 +22,10 @@ final class SweepAlpha {
 
     private SweepAlpha() {}
 
-    /**
-     * Adds α after the first metric if the sweep is about the overlay's size, because that is the lab's own experiment.
-     * The quoted α always comes before the other fits.
-     *
-     * @param overridden the paths that the command line sets for all points
-     */
+    /// Adds α after the first metric if the sweep is about the overlay's size, because that is the lab's own
+    /// experiment. The quoted α always comes before the other fits.
+    ///
+    /// @param overridden the paths that the command line sets for all points
     static List<String> addedTo(List<String> metrics, List<Point> points, List<String> overridden) {
         if (points.stream().noneMatch(point -> point.values().containsKey(QUOTED))) {
             return metrics;
@@ -44,7 +42,7 @@ final class SweepAlpha {
                 .toList();
     }
 
-    /** Names the fit of each α among the metrics, and warns of few peers; empty if no α is shown. */
+    /// Names the fit of each α among the metrics, and warns of few peers; empty if no α is shown.
     static String caveat(List<Point> points, List<String> metrics) {
         List<String> exponents = metrics.stream().filter(EXPONENTS::contains).toList();
         if (exponents.isEmpty()) {
@@ -62,7 +60,7 @@ final class SweepAlpha {
                 + ". A sweep shows the mean α. For the median and a test for a power law, give the scenario to 'dsim measure alpha'.";
     }
 
-    /** A run's quoted α equals its usual α exactly if the usual fit has stood in for the discrete fit. */
+    /// A run's quoted α equals its usual α exactly if the usual fit has stood in for the discrete fit.
     private static String fitOf(String metric, List<Point> points) {
         if (!metric.equals(QUOTED)) {
             return metric.equals(USUAL_DISCRETE) ? "the usual fit with discrete=True" : "the usual fit";
@@ -79,7 +77,7 @@ final class SweepAlpha {
                 + Numbers.counted(standIns, "run");
     }
 
-    /** Says in how many runs α was fitted to an overlay that is not connected; empty if there is no such run. */
+    /// Says in how many runs α was fitted to an overlay that is not connected; empty if there is no such run.
     static String splitOverlays(List<Point> points, List<String> metrics) {
         long split = values(points, "overlay.components")
                 .filter(components -> components > 1)

@@ -27,12 +27,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/**
- * The runs of a sweep that did not pass, each with the command that reproduces it. Programs get all of them. People get
- * many of them in groups: the runs of one point that failed the same checks.
- *
- * @param command creates the command line of a single run from its seed and values
- */
+/// The runs of a sweep that did not pass, each with the command that reproduces it. Programs get all of them. People
+/// get many of them in groups: the runs of one point that failed the same checks.
+///
+/// @param command creates the command line of a single run from its seed and values
 record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> command) {
 
     private static final int LISTED_MAX = 10;
@@ -56,17 +54,15 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
         return sections;
     }
 
-    /**
-     * The first run that has failed only without its random faults, or else the first run that was vacuous without
-     * them.
-     */
+    /// The first run that has failed only without its random faults, or else the first run that was vacuous without
+    /// them.
     private static Optional<Run> worstPlan(List<Run> runs) {
         return runs.stream()
                 .filter(run -> run.summary().isDecidedByPlan())
                 .min(Comparator.comparing(run -> run.summary().countsAs()));
     }
 
-    /** The command that repeats a plan without its random faults, if that plan has the verdict of the whole sweep. */
+    /// The command that repeats a plan without its random faults, if that plan has the verdict of the whole sweep.
     ImmutableList<Command> next(List<Run> runs, Status outcome) {
         return worstPlan(runs)
                 .filter(run -> run.summary().outcome() == outcome)
@@ -74,14 +70,14 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
                 .orElse(ImmutableList.of());
     }
 
-    /** The most frequent warnings of the runs; empty if there are none. */
+    /// The most frequent warnings of the runs; empty if there are none.
     static Optional<Section> warnings(List<Run> runs) {
         ImmutableList<String> warnings =
                 RunWarnings.of(runs.stream().map(run -> run.summary().warnings()));
         return warnings.isEmpty() ? Optional.empty() : Optional.of(new Paragraphs("runWarnings", "Warnings", warnings));
     }
 
-    /** Adds the first failed run to an answer, or else the first vacuous run. */
+    /// Adds the first failed run to an answer, or else the first vacuous run.
     Answer withFirst(Answer answer, List<Run> runs) {
         Optional<Run> first = runs.stream()
                 .filter(run -> run.summary().outcome() != Status.PASS)
@@ -98,9 +94,7 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
         return run.summary().isDecidedByPlan() ? point.alone().in(point.scenario()) : point.scenario();
     }
 
-    /**
-     * The sentences of the algorithms about a failed run. A summary lacks them, so the run is repeated if it is short.
-     */
+    /// The sentences of the algorithms about a failed run. A summary lacks them, so the run is repeated if it is short.
     static ImmutableList<String> explanation(Scenario scenario, RunSummary run) {
         boolean isShort = !scenario.hasPrograms()
                 && run.events() <= REPEATED_EVENTS_MAX
@@ -120,10 +114,8 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
                 .sentences();
     }
 
-    /**
-     * Warns of exceptions and limits, because the numbers of such runs distort the means; empty if all runs were
-     * complete.
-     */
+    /// Warns of exceptions and limits, because the numbers of such runs distort the means; empty if all runs were
+    /// complete.
     static Answer cutShort(List<Run> runs) {
         Answer answer = Answer.of(exceptions(runs), limits(runs));
         return answer.sentences().isEmpty()
@@ -158,7 +150,7 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
         return run.failed().stream().anyMatch(failure -> failure.check().equals(check));
     }
 
-    /** How many runs have not tested a check, as a sentence; empty if all have. Such a sweep may still exit with 0. */
+    /// How many runs have not tested a check, as a sentence; empty if all have. Such a sweep may still exit with 0.
     String untested(List<Run> runs) {
         List<Run> counted = runs.stream()
                 .filter(run -> run.summary().countsAs() != RunOutcome.LEFT_OUT)
@@ -181,10 +173,8 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
                 .orElse("");
     }
 
-    /**
-     * The verdict of a run that has both a vacuous and a failed check is fail, so the summary does not count it as
-     * vacuous.
-     */
+    /// The verdict of a run that has both a vacuous and a failed check is fail, so the summary does not count it as
+    /// vacuous.
     private static String alsoFailed(List<Run> lacking) {
         long failed = lacking.stream()
                 .filter(run -> run.summary().outcome() == Status.FAIL)

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Names the varied values and the metrics of a sweep in words, for axes and columns. JSON and CSV keep the keys. */
+/// Names the varied values and the metrics of a sweep in words, for axes and columns. JSON and CSV keep the keys.
 final class SweepLabels {
 
     private static final String NODES = "number of nodes";
@@ -17,15 +17,13 @@ final class SweepLabels {
         this.hasOneGroup = plan.points().getFirst().scenario().groups().size() == 1;
     }
 
-    /**
-     * Such as "election messages" for {@code election.messages}, or "peer time" for a part of the distribution time.
-     */
+    /// Such as "election messages" for `election.messages`, or "peer time" for a part of the distribution time.
     static String metric(String name) {
         String ofGroup = ShownMetrics.DISTRIBUTION_TIME + ".";
         return name.startsWith(ofGroup) ? name.substring(ofGroup.length()) + " time" : name.replace('.', ' ');
     }
 
-    /** Such as "number of nodes" for {@code nodes.p.count}. The group is named only if there are several. */
+    /// Such as "number of nodes" for `nodes.p.count`. The group is named only if there are several.
     String path(String path) {
         Matcher setting = OF_GROUP.matcher(path);
         if (!setting.matches()) {
@@ -43,12 +41,12 @@ final class SweepLabels {
         return hasOneGroup ? words : words + " in " + setting.group(1);
     }
 
-    /** The heading of a column, such as "nodes in peer". It is short, so that two means fit beside it. */
+    /// The heading of a column, such as "nodes in peer". It is short, so that two means fit beside it.
     String heading(String path) {
         return path(path).replace(NODES + " in ", "nodes in ");
     }
 
-    /** The values of a point within a sentence, such as "4 nodes and network loss 1%". */
+    /// The values of a point within a sentence, such as "4 nodes and network loss 1%".
     String phrase(Map<String, String> byPath) {
         return byPath.entrySet().stream()
                 .map(value -> phrase(path(value.getKey()), value.getValue()))
@@ -62,7 +60,7 @@ final class SweepLabels {
         return value + (value.equals("1") ? " node" : " nodes") + label.substring(NODES.length());
     }
 
-    /** Such as "number of nodes = 4, network loss = 1%". */
+    /// Such as "number of nodes = 4, network loss = 1%".
     String values(Map<String, String> byPath) {
         return byPath.entrySet().stream()
                 .map(value -> path(value.getKey()) + " = " + value.getValue())

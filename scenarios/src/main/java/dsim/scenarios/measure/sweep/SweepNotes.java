@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says how the intervals of a sweep were computed, and what its means do not show. */
+/// Says how the intervals of a sweep were computed, and what its means do not show.
 final class SweepNotes {
 
     private static final int POINTS_MAX = 3;
@@ -68,10 +68,7 @@ final class SweepNotes {
         return new Paragraphs("notes", "Notes", notes.build());
     }
 
-    /**
-     * Names the metrics under {@code measure} that the short answer lacks, because only some of the reported metrics
-     * fit.
-     */
+    /// Names the metrics under `measure` that the short answer lacks, because only some of the reported metrics fit.
     static String leftOut(Scenario scenario, ShownMetrics shown) {
         List<String> wanted = scenario.measures().stream()
                 .map(MetricDefinition::name)
@@ -87,10 +84,8 @@ final class SweepNotes {
                 .strip();
     }
 
-    /**
-     * Names the starter of the elections; empty if the user varies the requests, so that the table shows them. If a run
-     * has further elections, the means are not one starter's cost, so only a change of the starter is named.
-     */
+    /// Names the starter of the elections; empty if the user varies the requests, so that the table shows them. If a
+    /// run has further elections, the means are not one starter's cost, so only a change of the starter is named.
     static String starter(SweepPlan plan, List<Point> points) {
         SweepPoint first = plan.points().getFirst();
         if (first.values().keySet().stream().anyMatch(path -> path.startsWith("workload"))) {
@@ -108,12 +103,12 @@ final class SweepNotes {
         return hasOneElection || changes ? StarterNote.of(starters, first.scenario()) : "";
     }
 
-    /** Whether a mean has no interval only because it rests on too few runs. */
+    /// Whether a mean has no interval only because it rests on too few runs.
     static boolean lacksSeeds(MeanInterval mean) {
         return mean.method() == MeanInterval.Method.FEW_RUNS || mean.method() == MeanInterval.Method.FEW_EXCEPTIONS;
     }
 
-    /** Names the first point whose runs stop before all nodes have started; empty if there is none. */
+    /// Names the first point whose runs stop before all nodes have started; empty if there is none.
     static String lateNodes(SweepPlan plan) {
         for (SweepPoint point : plan.points()) {
             Scenario scenario = point.scenario();
@@ -149,7 +144,7 @@ final class SweepNotes {
                         + " depend on that time limit. Raise it, or choose an end, as in --set stop.at=30s.";
     }
 
-    /** Says how many runs {@code done-between} has extended, and at which points; empty if there are none. */
+    /// Says how many runs `done-between` has extended, and at which points; empty if there are none.
     static String extended(SweepPlan plan, List<Point> points) {
         long count = points.stream().mapToLong(Point::extended).sum();
         if (count == 0) {
@@ -166,7 +161,7 @@ final class SweepNotes {
                 + (byPoint.isEmpty() || byPoint.size() > POINTS_MAX ? "" : ": " + String.join(", ", byPoint)) + ".";
     }
 
-    /** Says at which points some metrics have no value in some runs; empty if they always have one. */
+    /// Says at which points some metrics have no value in some runs; empty if they always have one.
     static String missing(SweepPlan plan, List<Point> points, List<String> metrics) {
         SweepLabels labels = new SweepLabels(plan);
         List<String> sentences = new ArrayList<>();

@@ -17,18 +17,16 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
-/**
- * One point of a sweep's grid.
- *
- * @param values the varied values by path; empty if nothing is varied
- * @param scenario the scenario with these values
- * @param definition the resolved scenario as YAML; equal definitions give equal runs
- * @param alone the plan that each seed also runs without random faults
- */
+/// One point of a sweep's grid.
+///
+/// @param values the varied values by path; empty if nothing is varied
+/// @param scenario the scenario with these values
+/// @param definition the resolved scenario as YAML; equal definitions give equal runs
+/// @param alone the plan that each seed also runs without random faults
 public record SweepPoint(
         ImmutableMap<String, String> values, Scenario scenario, String definition, PlannedFaultsOnly alone) {
 
-    /** The value of a metric, or of a total that the scenario measures, in a run of this point. */
+    /// The value of a metric, or of a total that the scenario measures, in a run of this point.
     OptionalDouble value(RunSummary run, String name) {
         for (MetricDefinition measure : scenario.measures()) {
             if (measure.metric() instanceof RunTotal total && measure.name().equals(name)) {
@@ -44,7 +42,7 @@ public record SweepPoint(
         return run.value(name);
     }
 
-    /** The names of the totals that the scenario measures. */
+    /// The names of the totals that the scenario measures.
     List<String> totals() {
         return scenario.measures().stream()
                 .filter(measure -> measure.metric() instanceof RunTotal)
@@ -52,20 +50,18 @@ public record SweepPoint(
                 .toList();
     }
 
-    /** The mean of a metric at this point. */
+    /// The mean of a metric at this point.
     MeanInterval mean(String metric, Summary values) {
         return MeanInterval.of(values, kind(metric), timeout(metric));
     }
 
-    /** The mean of the differences of a metric from another point. */
+    /// The mean of the differences of a metric from another point.
     MeanInterval meanDifference(String metric, Summary differences, SweepPoint base) {
         return MeanInterval.of(
                 differences, MeanInterval.Kind.DIFFERENCE, Math.max(timeout(metric), base.timeout(metric)));
     }
 
-    /**
-     * The seconds that a message which is lost by chance may add to a metric, or to a part such as its {@code .max}.
-     */
+    /// The seconds that a message which is lost by chance may add to a metric, or to a part such as its `.max`.
     private double timeout(String metric) {
         if (!losesByChance()) {
             return 0;
@@ -88,14 +84,12 @@ public record SweepPoint(
                                         .anyMatch(link -> link.loss().share() > 0));
     }
 
-    /** Whether a fault that must have an effect is set to 0 % of the nodes or messages, or to no delay. */
+    /// Whether a fault that must have an effect is set to 0 % of the nodes or messages, or to no delay.
     boolean hasFaultOfZero() {
         return scenario.faults().entries().stream().anyMatch(entry -> !entry.mayBeIdle() && isZero(entry.fault()));
     }
 
-    /**
-     * Whether each fault that must have an effect here is set to zero, or must also have an effect at another point.
-     */
+    /// Whether each fault that must have an effect here is set to zero, or must also have an effect at another point.
     boolean hasOnlyFaultsOf(SweepPoint other) {
         return scenario.faults().entries().stream()
                 .filter(entry -> !entry.mayBeIdle() && !isZero(entry.fault()))
@@ -117,14 +111,14 @@ public record SweepPoint(
         return isShare ? MeanInterval.Kind.SHARE : MeanInterval.Kind.AMOUNT;
     }
 
-    /** The varied values, such as {@code nodes.p.count=4, network.loss=1%}; empty if nothing is varied. */
+    /// The varied values, such as `nodes.p.count=4, network.loss=1%`; empty if nothing is varied.
     public String label() {
         return values.entrySet().stream()
                 .map(value -> value.getKey() + "=" + value.getValue())
                 .collect(Collectors.joining(", "));
     }
 
-    /** The key under which a journal keeps the runs of this point. */
+    /// The key under which a journal keeps the runs of this point.
     public String key() {
         return Journal.keyOf(scenario, definition);
     }

@@ -14,16 +14,14 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The result of a sweep. It depends only on the plan, unless the sweep was interrupted.
- *
- * @param plan the planned runs
- * @param runs the runs of each point, in the order of the seeds
- * @param isComplete whether all required runs have finished
- */
+/// The result of a sweep. It depends only on the plan, unless the sweep was interrupted.
+///
+/// @param plan the planned runs
+/// @param runs the runs of each point, in the order of the seeds
+/// @param isComplete whether all required runs have finished
 public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary>> runs, boolean isComplete) {
 
-    /** The number of runs with an outcome. */
+    /// The number of runs with an outcome.
     public long count(Status outcome) {
         return runs.stream()
                 .flatMap(ImmutableList::stream)
@@ -31,18 +29,18 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
                 .count();
     }
 
-    /** The number of runs. */
+    /// The number of runs.
     public long count() {
         return runs.stream().mapToLong(ImmutableList::size).sum();
     }
 
-    /** The verdict of the sweep. An interrupted sweep is inconclusive, unless one of its runs has failed. */
+    /// The verdict of the sweep. An interrupted sweep is inconclusive, unless one of its runs has failed.
     public Status outcome() {
         Status soFar = outcomeOfFinishedRuns();
         return isComplete || soFar == Status.FAIL ? soFar : Status.INCONCLUSIVE;
     }
 
-    /** The worst verdict of any point, except that a control may be vacuous. */
+    /// The worst verdict of any point, except that a control may be vacuous.
     Status outcomeOfFinishedRuns() {
         return Stream.of(Status.FAIL, Status.VACUOUS)
                 .filter(verdict -> firstPointWith(verdict).isPresent())
@@ -50,7 +48,7 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
                 .orElse(count() == 0 ? Status.VACUOUS : Status.PASS);
     }
 
-    /** The index of the first point with a verdict. A point that an interrupted sweep has not reached has none. */
+    /// The index of the first point with a verdict. A point that an interrupted sweep has not reached has none.
     OptionalInt firstPointWith(Status verdict) {
         return IntStream.range(0, runs.size())
                 .filter(point -> verdict != Status.VACUOUS || !isControl(point))
@@ -58,11 +56,9 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
                 .findFirst();
     }
 
-    /**
-     * Whether a fault is switched off at a point, for comparison with a point at which all faults are meant to act.
-     * That point must test the control's other faults, because they may depend on the missing fault, as a restart
-     * depends on a crash.
-     */
+    /// Whether a fault is switched off at a point, for comparison with a point at which all faults are meant to act.
+    /// That point must test the control's other faults, because they may depend on the missing fault, as a restart
+    /// depends on a crash.
     boolean isControl(int point) {
         return plan.points().get(point).hasFaultOfZero()
                 && IntStream.range(0, runs.size())
@@ -73,7 +69,7 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
                                         .hasOnlyFaultsOf(plan.points().get(other)));
     }
 
-    /** Describes the first part under {@code measure} that no run has, although the runs have measured its metric. */
+    /// Describes the first part under `measure` that no run has, although the runs have measured its metric.
     public Optional<String> unknownPart() {
         Set<String> names = new TreeSet<>();
         runs.forEach(point -> point.forEach(run -> names.addAll(run.metrics().keySet())));

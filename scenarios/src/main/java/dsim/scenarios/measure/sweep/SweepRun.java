@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** Executes a sweep. */
+/// Executes a sweep.
 public final class SweepRun {
 
     private final SweepPlan plan;
@@ -40,20 +40,16 @@ public final class SweepRun {
         plan.points().forEach(point -> points.add(new PointProgress(point)));
     }
 
-    /**
-     * Observes and interrupts a sweep.
-     *
-     * @param isOver whether to start no more runs
-     * @param run called after each run, including those found in the journal
-     */
+    /// Observes and interrupts a sweep.
+    ///
+    /// @param isOver whether to start no more runs
+    /// @param run called after each run, including those found in the journal
     public record Watch(BooleanSupplier isOver, Runnable run) {}
 
-    /**
-     * Executes the runs that the journal does not hold yet.
-     *
-     * @param executor does not affect the result
-     * @throws UncheckedIOException if the journal cannot be written
-     */
+    /// Executes the runs that the journal does not hold yet.
+    ///
+    /// @param executor does not affect the result
+    /// @throws UncheckedIOException if the journal cannot be written
     public static SweepResult of(SweepPlan plan, RunExecutor executor, Journal journal, Watch watch) {
         SweepRun sweep = new SweepRun(plan, executor, journal, watch);
         WorkerPool.work(executor::jobs, sweep::next, sweep::run, sweep::onFinished);
@@ -65,20 +61,18 @@ public final class SweepRun {
         private final SweepPoint point;
         private final String key;
 
-        /** Finished runs by the index of their seed; there may be gaps. */
+        /// Finished runs by the index of their seed; there may be gaps.
         private final SortedMap<Long, RunSummary> runs = new TreeMap<>();
 
         private long begun;
         private long wanted = plan.seeds().size();
 
-        /** The number of finished runs before the first gap. */
+        /// The number of finished runs before the first gap.
         private long ready;
 
         private final List<Double> values = new ArrayList<>();
 
-        /**
-         * The number of values at the next check of the stopping rule. It grows, so that the checks take linear time.
-         */
+        /// The number of values at the next check of the stopping rule. It grows, so that the checks take linear time.
         private long nextCheck = 2;
 
         PointProgress(SweepPoint point) {
@@ -98,7 +92,7 @@ public final class SweepRun {
             }
         }
 
-        /** Checks the stopping rule in the order of the seeds, so that parallel runs do not change where it stops. */
+        /// Checks the stopping rule in the order of the seeds, so that parallel runs do not change where it stops.
         private void checkTarget(SweepPlan.Target target, RunSummary note) {
             point.value(note, target.metric()).ifPresent(values::add);
             if (values.size() >= nextCheck) {
@@ -115,7 +109,7 @@ public final class SweepRun {
         }
     }
 
-    /** Pending runs of one point, by the indexes of their seeds. */
+    /// Pending runs of one point, by the indexes of their seeds.
     private record Batch(PointProgress progress, ImmutableList<Long> indexes) {}
 
     private Optional<Batch> next() {
@@ -146,7 +140,7 @@ public final class SweepRun {
         return ImmutableList.copyOf(indexes);
     }
 
-    /** With a stopping rule, a point may need few of its runs. */
+    /// With a stopping rule, a point may need few of its runs.
     private long batchSize(PointProgress progress) {
         long useful = plan.target().isPresent() ? Math.max(StopRule.RUNS_MIN, progress.ready) : Long.MAX_VALUE;
         return Math.min(useful, executor.batchSize(plan.runs() - begun));

@@ -19,17 +19,15 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The check {@code clocks-agree} among programs. The last printed times must agree with each other, and must be a time
- * that a master of the Berkeley algorithm can have computed from the clocks of the machines.
- */
+/// The check `clocks-agree` among programs. The last printed times must agree with each other, and must be a time that
+/// a master of the Berkeley algorithm can have computed from the clocks of the machines.
 final class ClockAverages {
 
     static final String INVENTED = "The programs invent their clocks, so dsim can judge only whether they agree";
 
     private static final String IF_INVENTED = ". If your programs invent their clocks, remove 'clock' from the groups";
 
-    /** The two times that are furthest apart, and their distance. */
+    /// The two times that are furthest apart, and their distance.
     private record Spread(ClockReading ahead, ClockReading behind, long nanos) {
 
         static Spread of(List<ClockReading> times) {
@@ -44,33 +42,29 @@ final class ClockAverages {
             return TOLERANCE_NANOS + Math.max(ahead.unitNanos(), behind.unitNanos());
         }
 
-        /** How far the middle between the two times is ahead of true time. */
+        /// How far the middle between the two times is ahead of true time.
         long middle() {
             return onDial(behind.aheadNanos() + nanos / 2);
         }
     }
 
-    /**
-     * How far the first machine is ahead of true time. The other numbers count from it, and so avoid the dial's end.
-     */
+    /// How far the first machine is ahead of true time. The other numbers count from it, and so avoid the dial's end.
     private long originNanos;
 
-    /** How far each machine is ahead of the origin, apart from the corrections that its node has made. */
+    /// How far each machine is ahead of the origin, apart from the corrections that its node has made.
     private final Map<String, Long> machines = new HashMap<>();
 
     private final LongSummaryStatistics range = new LongSummaryStatistics();
 
-    /** The nodes from which each node has received a message. The master is the node with the most of them. */
+    /// The nodes from which each node has received a message. The master is the node with the most of them.
     private final SetMultimap<String, String> heard = LinkedHashMultimap.create();
 
-    /**
-     * Whether a slave may be missing from an average: a node has crashed, or a slave has joined after the first time.
-     */
+    /// Whether a slave may be missing from an average: a node has crashed, or a slave has joined after the first time.
     private boolean hasMembershipChanged;
 
     private boolean hasTime;
 
-    /** Whether a program has printed a time that no machine has shown. */
+    /// Whether a program has printed a time that no machine has shown.
     private boolean hasOtherTime;
 
     void on(TraceEvent event) {
@@ -97,7 +91,7 @@ final class ClockAverages {
         return range.getMin() - slack <= nanos && nanos <= range.getMax() + slack;
     }
 
-    /** The finding on the last time of each node. */
+    /// The finding on the last time of each node.
     Finding finding(List<ClockReading> times) {
         int count = times.size();
         if (count < 2) {
@@ -128,7 +122,7 @@ final class ClockAverages {
                                 + " print before the correction");
     }
 
-    /** Whether the printed times cannot stem from the machines, whose clocks agree. */
+    /// Whether the printed times cannot stem from the machines, whose clocks agree.
     boolean areInvented() {
         return hasOtherTime && range.getMax() - range.getMin() <= TOLERANCE_NANOS;
     }
@@ -161,7 +155,7 @@ final class ClockAverages {
         return Finding.pass(count, result);
     }
 
-    /** Compares the agreed time with the average of the machines. There must be at least one time. */
+    /// Compares the agreed time with the average of the machines. There must be at least one time.
     Answer answer(List<ClockReading> times) {
         Spread spread = Spread.of(times);
         long average = onDial(originNanos + average(participants()));
@@ -193,20 +187,20 @@ final class ClockAverages {
                 .toList();
     }
 
-    /** The machines of the slaves, and then the master's machine. If no slave is known, all machines count. */
+    /// The machines of the slaves, and then the master's machine. If no slave is known, all machines count.
     private List<Long> participants() {
         List<Long> all = new ArrayList<>(slaves());
         master().map(machines::get).ifPresent(all::add);
         return all.size() < 2 ? List.copyOf(machines.values()) : all;
     }
 
-    /** Whether a time is the mirror image of one of the averages at the master's clock, and far from all of them. */
+    /// Whether a time is the mirror image of one of the averages at the master's clock, and far from all of them.
     private static boolean isMirrored(long agreed, long master, List<Long> averages, long slack) {
         return averages.stream().anyMatch(average -> Math.abs(2 * master - average - agreed) <= slack)
                 && averages.stream().allMatch(average -> Math.abs(average - agreed) > 2 * slack);
     }
 
-    /** Whether a correct master may have reached a time, because it has missed slaves or has dropped outliers. */
+    /// Whether a correct master may have reached a time, because it has missed slaves or has dropped outliers.
     private boolean mayOmitClocks(long agreed, List<Long> clocks, long slack) {
         List<Long> sorted = clocks.stream().sorted().toList();
         for (int size = (sorted.size() + 1) / 2; size < sorted.size(); size++) {

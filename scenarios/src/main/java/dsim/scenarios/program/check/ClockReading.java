@@ -9,13 +9,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A time that a node has printed, or that its clock has shown. Times are compared on a dial of twelve hours, so that
- * dates, AM and PM need not be read.
- *
- * @param aheadNanos how far the time is ahead of the true time of the event, at most six hours in either direction
- * @param unitNanos the value of the last printed digit
- */
+/// A time that a node has printed, or that its clock has shown. Times are compared on a dial of twelve hours, so that
+/// dates, AM and PM need not be read.
+///
+/// @param aheadNanos how far the time is ahead of the true time of the event, at most six hours in either direction
+/// @param unitNanos the value of the last printed digit
 record ClockReading(TraceEvent event, long aheadNanos, long unitNanos) {
 
     private static final long SECOND = 1_000_000_000;
@@ -24,13 +22,13 @@ record ClockReading(TraceEvent event, long aheadNanos, long unitNanos) {
 
     private static final Pattern TIME_OF_DAY = Pattern.compile("(\\d\\d?):([0-5]\\d):([0-5]\\d(?!\\d)(?:[.,:]\\d+)?)");
 
-    /** Seconds, milliseconds, microseconds or nanoseconds since 1970. Java prints a {@code double} as 9.4668E8. */
+    /// Seconds, milliseconds, microseconds or nanoseconds since 1970. Java prints a `double` as 9.4668E8.
     private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?([eE]\\+?\\d\\d?)?");
 
-    /** Since 1973, the seconds since 1970 have had nine or ten digits. Each smaller unit adds three. */
+    /// Since 1973, the seconds since 1970 have had nine or ten digits. Each smaller unit adds three.
     private static final int DIGITS_OF_SECONDS = 9;
 
-    /** Reads a printed time; empty if the text is no time. */
+    /// Reads a printed time; empty if the text is no time.
     static Optional<ClockReading> parse(TraceEvent event, String text) {
         return seconds(text.strip())
                 .map(seconds -> new ClockReading(
@@ -64,7 +62,7 @@ record ClockReading(TraceEvent event, long aheadNanos, long unitNanos) {
         return seconds.movePointRight(9).longValue();
     }
 
-    /** The shorter way round the dial. */
+    /// The shorter way round the dial.
     static long onDial(long nanos) {
         return Math.floorMod(nanos + DIAL_NANOS / 2, DIAL_NANOS) - DIAL_NANOS / 2;
     }
@@ -77,13 +75,13 @@ record ClockReading(TraceEvent event, long aheadNanos, long unitNanos) {
         return event.node().host();
     }
 
-    /** Words such as {@code the time of c1 (0:00:12)}. */
+    /// Words such as `the time of c1 (0:00:12)`.
     String quotation() {
         return "the time of " + node()
                 + (event.subject() instanceof ProgramObservation.TellsTime tells ? " (" + tells.text() + ")" : "");
     }
 
-    /** Words such as {@code 3 s ahead of} or {@code 20 ms behind}. */
+    /// Words such as `3 s ahead of` or `20 ms behind`.
     static String relation(long aheadNanos) {
         return ClockText.span(Math.abs(aheadNanos)) + (aheadNanos < 0 ? " behind" : " ahead of");
     }

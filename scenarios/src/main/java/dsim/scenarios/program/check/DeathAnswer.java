@@ -18,7 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Tells which programs have given up a crashed peer and when, and which live peer was given up. */
+/// Tells which programs have given up a crashed peer and when, and which live peer was given up.
 record DeathAnswer(ProgramDeaths deaths) implements PassiveObserver {
 
     private record Row(long atNanos, String reporter, Crash crash) {}
@@ -50,7 +50,7 @@ record DeathAnswer(ProgramDeaths deaths) implements PassiveObserver {
                 .toList();
     }
 
-    /** A sentence for each reported crash. Many crashes share one sentence. */
+    /// A sentence for each reported crash. Many crashes share one sentence.
     private Answer reported() {
         List<Crash> reported =
                 deaths.crashes().stream().filter(Crash::isReported).toList();
@@ -66,7 +66,7 @@ record DeathAnswer(ProgramDeaths deaths) implements PassiveObserver {
                 + DeathWords.time(firstNanos - crash.atNanos) + " after its crash.";
     }
 
-    /** A wrong pattern looks like a program that never notices a crash. */
+    /// A wrong pattern looks like a program that never notices a crash.
     private String idleRule() {
         boolean isIdle =
                 deaths.falseDeaths().isEmpty() && deaths.crashes().stream().noneMatch(Crash::isReported);

@@ -10,14 +10,14 @@ import dsim.scenarios.program.check.ProgramDeaths.FalseDeath;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The conditions on {@link ProgramDeaths}, which receives each event before they do. */
+/// The conditions on [ProgramDeaths], which receives each event before they do.
 public final class DeathChecks {
 
     static final String DEAD_REPORTED = "dead-reported";
     static final String NO_UNREPORTED_DEATHS = "no-unreported-deaths";
     static final String NO_FALSE_DEATHS = "no-false-deaths";
 
-    /** dsim's own gossip peers have checks of the same names. */
+    /// dsim's own gossip peers have checks of the same names.
     public static final ImmutableSet<String> NAMES =
             ImmutableSet.of(DEAD_REPORTED, NO_UNREPORTED_DEATHS, NO_FALSE_DEATHS);
 
@@ -81,7 +81,7 @@ public final class DeathChecks {
         return withRule(deaths, condition);
     }
 
-    /** Without a rule for {@code unlink}, dsim sees no report, so the check is vacuous. */
+    /// Without a rule for `unlink`, dsim sees no report, so the check is vacuous.
     private static Condition withRule(ProgramDeaths deaths, Condition condition) {
         return deaths.hasUnlinkRule()
                 ? condition

@@ -7,10 +7,10 @@ import dsim.check.Judged;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/** A condition that prepares the events for other conditions, and takes its result from one of them. */
+/// A condition that prepares the events for other conditions, and takes its result from one of them.
 interface DelegatingCondition extends Condition {
 
-    /** The condition that gives the result at present. */
+    /// The condition that gives the result at present.
     Condition current();
 
     @Override

@@ -10,7 +10,7 @@ import dsim.scenarios.program.WatchRule;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** A check of programs, with the kind of fact that it reads. */
+/// A check of programs, with the kind of fact that it reads.
 public record FactCheck(
         WatchRule.Key fact, BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition> condition)
         implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition>, CheckKind {

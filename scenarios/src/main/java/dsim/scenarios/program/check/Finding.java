@@ -11,12 +11,10 @@ import dsim.trace.TraceSink;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * The present result of a check, with its reason and its evidence.
- *
- * @param cases how many statements of programs were examined. If a vacuous finding has none, {@code eventually} assumes
- *     that nothing was left to judge, and does not fail
- */
+/// The present result of a check, with its reason and its evidence.
+///
+/// @param cases how many statements of programs were examined. If a vacuous finding has none, `eventually` assumes that
+///     nothing was left to judge, and does not fail
 record Finding(Status status, long cases, String explanation, String advice, ImmutableList<TraceEvent> facts) {
 
     static Finding pass(long cases, String explanation) {
@@ -31,11 +29,9 @@ record Finding(Status status, long cases, String explanation, String advice, Imm
         return new Finding(Status.FAIL, cases, explanation, "", ImmutableList.copyOf(facts));
     }
 
-    /**
-     * A condition whose result is the present finding on a shared aggregate, which receives the events itself.
-     *
-     * @param noun the name of one case
-     */
+    /// A condition whose result is the present finding on a shared aggregate, which receives the events itself.
+    ///
+    /// @param noun the name of one case
     static Condition condition(TraceSink aggregate, String noun, Supplier<Finding> finding) {
         return new Condition() {
             @Override

@@ -5,14 +5,14 @@ import dsim.scenarios.program.WatchRule;
 import java.util.Map;
 import java.util.Optional;
 
-/** Says how a user's program gets judged in each lab, whose own checks see only dsim's actors. */
+/// Says how a user's program gets judged in each lab, whose own checks see only dsim's actors.
 public final class LabRules {
 
     static final String CLOCKS_AGREE = "clocks-agree";
     static final String WITHIN_BOUND = "clocks-within-bound";
     static final String SUCCESSORS_RIGHT = "successors-right";
 
-    /** The checks that programs share with a lab. They judge programs only if a rule gives this fact. */
+    /// The checks that programs share with a lab. They judge programs only if a rule gives this fact.
     private static final ImmutableMap<String, WatchRule.Key> FACTS = ImmutableMap.of(
             CLOCKS_AGREE, WatchRule.Key.CLOCK,
             WITHIN_BOUND, WatchRule.Key.CLOCK,
@@ -20,7 +20,7 @@ public final class LabRules {
 
     private static final String CLOCK_RULE = "{line: 'time is (.*)', clock: $1}";
 
-    /** The advice for each lab, by a pattern for the names of its algorithms. */
+    /// The advice for each lab, by a pattern for the names of its algorithms.
     private static final ImmutableMap<String, String> ADVICE = ImmutableMap.of(
             "berkeley.*",
             rule(CLOCK_RULE, CLOCKS_AGREE),
@@ -45,12 +45,12 @@ public final class LabRules {
                 + check + "}.";
     }
 
-    /** The fact without which a name means the lab's check, and not the check of programs. */
+    /// The fact without which a name means the lab's check, and not the check of programs.
     public static Optional<WatchRule.Key> factOf(String check) {
         return Optional.ofNullable(FACTS.get(check));
     }
 
-    /** A sentence for a user whose programs cannot have this check of an algorithm. */
+    /// A sentence for a user whose programs cannot have this check of an algorithm.
     public static Optional<String> advice(String algorithm, String check) {
         String lab = check.equals(CLOCKS_AGREE) ? "berkeley" : algorithm; // Cristian's clients have that check too
         return ADVICE.entrySet().stream()

@@ -15,14 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Mutual exclusion among programs, many of which hand a lock on and then print that they have released it. A thread
- * switch between the two delays only the line. So after a holder has sent a message and is interrupted, other events
- * wait briefly for its release.
- */
+/// Mutual exclusion among programs, many of which hand a lock on and then print that they have released it. A thread
+/// switch between the two delays only the line. So after a holder has sent a message and is interrupted, other events
+/// wait briefly for its release.
 final class LateReleases implements DelegatingCondition {
 
-    /** Longer than the stalls of a thread can be in a row. */
+    /// Longer than the stalls of a thread can be in a row.
     private static final long WAIT_NANOS = 150_000_000;
 
     private static final ImmutableSet<TraceEvent.Kind> KINDS =
@@ -32,7 +30,7 @@ final class LateReleases implements DelegatingCondition {
     private final SetMultimap<Address, String> locks = HashMultimap.create();
     private final Set<Address> haveSent = new HashSet<>();
 
-    /** The interruption of a holder, and the events since. */
+    /// The interruption of a holder, and the events since.
     private final List<TraceEvent> waiting = new ArrayList<>();
 
     private Optional<TraceEvent> cause = Optional.empty();

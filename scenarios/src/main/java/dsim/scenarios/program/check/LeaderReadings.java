@@ -23,63 +23,61 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Decides which node an id means, if programs have no rule for {@code id}.
- *
- * <p>Ids are the nodes' {@linkplain Numberings numbers}, unless the lines show otherwise. If p4 says {@code self} while
- * p3 names 3, there are two leaders, or else the ids begin at 0. So this class reads the lines twice:
- * {@link #byNumbers} and {@link #byClaims}. A verdict on which the readings differ is {@linkplain #doubtAboutNumbers in
- * doubt}, until a leader confirms its number, or a second leader is followed under another node's number too.
- */
+/// Decides which node an id means, if programs have no rule for `id`.
+///
+/// Ids are the nodes' [numbers][Numberings], unless the lines show otherwise. If p4 says `self` while p3 names 3, there
+/// are two leaders, or else the ids begin at 0. So this class reads the lines twice: [#byNumbers] and [#byClaims]. A
+/// verdict on which the readings differ is [in doubt][#doubtAboutNumbers], until a leader confirms its number, or a
+/// second leader is followed under another node's number too.
 final class LeaderReadings implements RoleTracker, StateSink {
 
-    /** The leader that a program names since some time, and the leader that it had named before. */
+    /// The leader that a program names since some time, and the leader that it had named before.
     private record Statement(String leader, long sinceNanos, String former) {
         static final Statement NONE = new Statement(WatchRule.NONE, -1, WatchRule.NONE);
     }
 
-    /** Another node names its own number while the claimant says {@code self}. */
+    /// Another node names its own number while the claimant says `self`.
     private record Conflict(Address claimant, String text) {}
 
-    /** The ports that a program may bind without privileges. */
+    /// The ports that a program may bind without privileges.
     private static final Range<Integer> PORTS = Range.closed(1024, 65_535);
 
     private final Numberings numberings;
     private final Leaders byNumbers;
     private final Leaders byClaims;
 
-    /** The programs that have a rule for {@code leader}, but none for {@code id}. */
+    /// The programs that have a rule for `leader`, but none for `id`.
     private final Set<Address> withoutId = new HashSet<>();
 
-    /** The programs that have a rule with {@code leader: self}, but none for {@code id}. */
+    /// The programs that have a rule with `leader: self`, but none for `id`.
     private final Set<Address> claiming = new HashSet<>();
 
-    /** The programs that have started, and have a rule neither for {@code id} nor with {@code leader: self}. */
+    /// The programs that have started, and have a rule neither for `id` nor with `leader: self`.
     private final Set<Address> numbered = new LinkedHashSet<>();
 
-    /** The id that a program has named after {@code self}, without a sign that it belongs to a new leader. */
+    /// The id that a program has named after `self`, without a sign that it belongs to a new leader.
     private final Map<Address, String> namedAfterClaim = new LinkedHashMap<>();
 
-    /** The leaders that all nodes have followed under each name that is no node's number. */
+    /// The leaders that all nodes have followed under each name that is no node's number.
     private final SetMultimap<String, Address> followedUnder = LinkedHashMultimap.create();
 
     private final Map<Address, Statement> statements = new LinkedHashMap<>();
 
-    /** The ids that the lines have shown. Both readings use them. */
+    /// The ids that the lines have shown. Both readings use them.
     private final Map<Address, String> confirmed = new HashMap<>();
 
-    /** The name that all other nodes used when they first followed each leader. */
+    /// The name that all other nodes used when they first followed each leader.
     private final Map<Address, String> firstNames = new HashMap<>();
 
-    /** The leaders that all nodes have followed under the number of one of the followers. */
+    /// The leaders that all nodes have followed under the number of one of the followers.
     private final Set<Address> misnumbered = new HashSet<>();
 
-    /** The programs that have said {@code self} at any time. */
+    /// The programs that have said `self` at any time.
     private final Set<Address> everClaimed = new HashSet<>();
 
     private Optional<Conflict> conflict = Optional.empty();
 
-    /** The first conflict that has outlasted its instant. */
+    /// The first conflict that has outlasted its instant.
     private Optional<Conflict> lastingConflict = Optional.empty();
 
     private Optional<String> hiddenLeader = Optional.empty();
@@ -142,7 +140,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
         }
     }
 
-    /** A node shows its id by saying both {@code self} and the id in one instant. */
+    /// A node shows its id by saying both `self` and the id in one instant.
     private void onStatement(Address node, String leader) {
         Statement last = statements.getOrDefault(node, Statement.NONE);
         if (last.leader.equals(leader)) {
@@ -164,7 +162,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
         }
     }
 
-    /** Whether a node would resign by naming this id, although no node that may have the id has said that it leads. */
+    /// Whether a node would resign by naming this id, although no node that may have the id has said that it leads.
     private boolean lacksSuccessor(Address node, String id) {
         return ownerOf(id)
                 .map(owner -> !owner.equals(node) && !confirmed.containsKey(owner) && !everClaimed.contains(owner))
@@ -178,12 +176,12 @@ final class LeaderReadings implements RoleTracker, StateSink {
                 + ", which may be its own id";
     }
 
-    /** Whether an id is neither a known node's nor an address. */
+    /// Whether an id is neither a known node's nor an address.
     private boolean isUnplaced(String id) {
         return Leaders.isName(id) && byNumbers.nodeOf(id).isEmpty() && !byNumbers.isAddress(id);
     }
 
-    /** Learns from a moment in which all live followers use one name. */
+    /// Learns from a moment in which all live followers use one name.
     private void onSharedName(String name, Address speaker) {
         if (byClaims.isAgreed()) {
             onAgreement(name, byClaims.claimants().getFirst(), speaker);
@@ -212,10 +210,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
         }
     }
 
-    /**
-     * A node has only one id. If its followers change to another id, they may mean a leader that has not said
-     * {@code self}.
-     */
+    /// A node has only one id. If its followers change to another id, they may mean a leader that has not said `self`.
     private void onNameOfLeader(String name, Address leader) {
         String first = firstNames.computeIfAbsent(leader, _ -> name);
         if (!first.equals(name) && byNumbers.nodeOf(name).isEmpty()) {
@@ -224,7 +219,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
         }
     }
 
-    /** A winner may print {@code self}, and then its id when its own announcement arrives. */
+    /// A winner may print `self`, and then its id when its own announcement arrives.
     private void onNameWithoutClaim(String name) {
         boolean isClaimPending = statements.values().stream().anyMatch(last -> last.leader.equals(WatchRule.SELF));
         List<Address> winners = statements.entrySet().stream()
@@ -248,7 +243,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
         }
     }
 
-    /** Notes a node's id, which also settles an earlier dispute about the numbers. */
+    /// Notes a node's id, which also settles an earlier dispute about the numbers.
     private void confirm(Address node, String id) {
         numberings.narrow(id, node);
         confirmed.put(node, id);
@@ -271,27 +266,27 @@ final class LeaderReadings implements RoleTracker, StateSink {
                 + ownerOf(id).map(owner -> " or " + owner.host()).orElse("");
     }
 
-    /** The reading in which each number is the id of its node. */
+    /// The reading in which each number is the id of its node.
     Leaders byNumbers() {
         return byNumbers;
     }
 
-    /** The reading in which only {@code self} and the confirmed numbers make a leader. */
+    /// The reading in which only `self` and the confirmed numbers make a leader.
     Leaders byClaims() {
         return byClaims;
     }
 
-    /** Whether the lines have shown that the ids are not the numbers. */
+    /// Whether the lines have shown that the ids are not the numbers.
     boolean isRenumbered() {
         return misnumbered.size() > 1 && confirmed.isEmpty();
     }
 
-    /** The reading that faults and pictures follow. A conflict makes {@link #byClaims} the likely one. */
+    /// The reading that faults and pictures follow. A conflict makes [#byClaims] the likely one.
     Leaders likely() {
         return isRenumbered() || conflict.or(() -> lastingConflict).isPresent() ? byClaims : byNumbers;
     }
 
-    /** Says why the ids may not be the numbers: there is a conflict, or the nodes agree only if the ids are others. */
+    /// Says why the ids may not be the numbers: there is a conflict, or the nodes agree only if the ids are others.
     Optional<String> doubtAboutNumbers() {
         return conflict.or(() -> lastingConflict).map(Conflict::text).or(this::doubtAboutSharedName);
     }
@@ -307,10 +302,8 @@ final class LeaderReadings implements RoleTracker, StateSink {
                         mayBe(objection.node(), name.get(), byClaims.claimants().getFirst()));
     }
 
-    /**
-     * Says that the live nodes now follow an id which may belong to one of them, although neither reading sees a
-     * leader.
-     */
+    /// Says that the live nodes now follow an id which may belong to one of them, although neither reading sees a
+    /// leader.
     Optional<String> unknownLeader() {
         // Without a rule for 'self', the leader itself may seem to know no leader.
         return byClaims.sharedName(/* silentMax= */ claiming.isEmpty() ? 1 : 0)
@@ -319,13 +312,13 @@ final class LeaderReadings implements RoleTracker, StateSink {
                 .map(name -> "the nodes follow " + byClaims.written(name) + ", but no rule has given a node that 'id'");
     }
 
-    /** A program may name its leader by a bare port. If no node has bound that port, the nodes follow nobody. */
+    /// A program may name its leader by a bare port. If no node has bound that port, the nodes follow nobody.
     private static boolean isPort(String id) {
         Integer number = Ints.tryParse(id);
         return number != null && PORTS.contains(number);
     }
 
-    /** Says which lines, at any time so far, suggest that a node has led under an id that neither reading knows. */
+    /// Says which lines, at any time so far, suggest that a node has led under an id that neither reading knows.
     Optional<String> hiddenLeader() {
         return hiddenLeader.or(() -> namedAfterClaim.entrySet().stream()
                 .filter(named -> !confirmed.containsKey(named.getKey())

@@ -18,12 +18,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * The likely ids of programs that have no rule for {@code id}. An argument that differs in all command lines may be the
- * id, and otherwise the number in a node's name may be.
- */
+/// The likely ids of programs that have no rule for `id`. An argument that differs in all command lines may be the id,
+/// and otherwise the number in a node's name may be.
 final class Numberings {
-    /** Each numbering maps the ids to their nodes. */
+    /// Each numbering maps the ids to their nodes.
     private final List<Map<String, Address>> ofArguments = new ArrayList<>();
 
     private final List<Map<String, Address>> ofNames = new ArrayList<>();
@@ -60,10 +58,8 @@ final class Numberings {
         }
     }
 
-    /**
-     * Notes that all followers call a leader by an id. Numberings that lack the id are dropped, and those that explain
-     * it are preferred.
-     */
+    /// Notes that all followers call a leader by an id. Numberings that lack the id are dropped, and those that explain
+    /// it are preferred.
     void narrow(String id, Address leader) {
         ofArguments.removeIf(nodes -> !nodes.containsKey(id));
         ofNames.removeIf(nodes -> !nodes.containsKey(id));
@@ -72,18 +68,16 @@ final class Numberings {
         }
     }
 
-    /** Notes an id that a program has printed. If it is a node's number, arguments that lack it are not the ids. */
+    /// Notes an id that a program has printed. If it is a node's number, arguments that lack it are not the ids.
     void onNamed(String id) {
         if (numbersInNames.containsValue(id)) {
             ofArguments.removeIf(nodes -> !nodes.containsKey(id));
         }
     }
 
-    /**
-     * The id of each node, for programs that cannot show theirs by saying {@code self}. The ids are the numbers in the
-     * names, unless an argument such as {@code {n-1}} gives these numbers to other nodes. If several arguments do so in
-     * different ways, no id is known.
-     */
+    /// The id of each node, for programs that cannot show theirs by saying `self`. The ids are the numbers in the
+    /// names, unless an argument such as `{n-1}` gives these numbers to other nodes. If several arguments do so in
+    /// different ways, no id is known.
     Map<Address, String> ids() {
         List<Map<Address, String>> rivals = ofArguments.stream()
                 .filter(nodes -> numbersInNames.values().stream().anyMatch(nodes::containsKey))
@@ -96,7 +90,7 @@ final class Numberings {
         return rivals.size() == 1 ? rivals.getFirst() : ImmutableMap.of();
     }
 
-    /** The node that has an id; empty if the remaining numberings give the id to no node, or to several. */
+    /// The node that has an id; empty if the remaining numberings give the id to no node, or to several.
     Optional<Address> ownerOf(String id) {
         List<Address> byArguments = owners(ofArguments, id);
         List<Address> owners = byArguments.isEmpty() ? owners(ofNames, id) : byArguments;

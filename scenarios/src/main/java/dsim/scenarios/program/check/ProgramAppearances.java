@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Shows what the rules of {@code watch:} have read of each program: the text of {@code show}, or else its facts. */
+/// Shows what the rules of `watch:` have read of each program: the text of `show`, or else its facts.
 final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
-    /** The known facts about one process. */
+    /// The known facts about one process.
     private static final class Facts {
         private final List<String> locks = new ArrayList<>();
         private String shown = "";
@@ -78,7 +78,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         return ImmutableMap.copyOf(all);
     }
 
-    /** Returns the rest of a sentence about the node, if the observation is important. */
+    /// Returns the rest of a sentence about the node, if the observation is important.
     private static String learn(Facts facts, Object observation) {
         if (observation instanceof ProgramObservation.Shows shows
                 && !shows.text().equals(facts.shown)) {
@@ -153,7 +153,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
                 : appearance.group(facts.decision);
     }
 
-    /** While nobody leads, a running node may have won without knowing it yet. */
+    /// While nobody leads, a running node may have won without knowing it yet.
     private boolean isOutdated(Address leader) {
         return !leaders.holders().contains(leader)
                 && (stopped.contains(leader) || !leaders.holders().isEmpty());

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The times that programs print, and the clocks of their machines. No program has to set a clock. */
+/// The times that programs print, and the clocks of their machines. No program has to set a clock.
 final class ProgramClocks implements TraceSink {
 
     static final Aggregate<ProgramClocks> AGGREGATE = new Aggregate<>(shared ->
@@ -38,16 +38,16 @@ final class ProgramClocks implements TraceSink {
     private final RoundTrips trips = new RoundTrips(this);
     private final ClockAverages averages = new ClockAverages();
 
-    /** The programs with a rule for {@code clock} that have started, and have not crashed since. */
+    /// The programs with a rule for `clock` that have started, and have not crashed since.
     private final Set<Address> expected = new LinkedHashSet<>();
 
-    /** The last time of each node that has not crashed. For dsim's own actors, that is their corrected clock. */
+    /// The last time of each node that has not crashed. For dsim's own actors, that is their corrected clock.
     private final Map<Address, ClockReading> times = new LinkedHashMap<>();
 
     private final Set<Address> correctedActors = new HashSet<>();
     private final Map<String, ClockReading> machines = new HashMap<>();
 
-    /** The sum of the steps by which each node has set the clock of its machine. */
+    /// The sum of the steps by which each node has set the clock of its machine.
     private final Map<String, Long> steps = new HashMap<>();
 
     private Optional<String> unreadable = Optional.empty();
@@ -109,12 +109,12 @@ final class ProgramClocks implements TraceSink {
         trips.onTime(time);
     }
 
-    /** The last reading of a node's machine. */
+    /// The last reading of a node's machine.
     Optional<ClockReading> machineOf(String node) {
         return Optional.ofNullable(machines.get(node));
     }
 
-    /** How far a node's machine would be ahead of true time if the node had never set it. */
+    /// How far a node's machine would be ahead of true time if the node had never set it.
     long unsetAheadNanos(String node) {
         return machineOf(node).orElseThrow().aheadNanos() - steps.getOrDefault(node, 0L);
     }
@@ -135,25 +135,25 @@ final class ProgramClocks implements TraceSink {
         return trips;
     }
 
-    /** Starts the check {@code clocks-within-bound}. */
+    /// Starts the check `clocks-within-bound`.
     Condition checkBound(long leastLatencyNanos) {
         checksBound = true;
         return Finding.condition(
                 this, "printed time", () -> unlessIncomplete(trips.finding(expected, leastLatencyNanos)));
     }
 
-    /** Starts the check {@code clocks-agree}. */
+    /// Starts the check `clocks-agree`.
     Condition checkAgreement() {
         checksAgreement = true;
         return Finding.condition(this, "clock", () -> unlessIncomplete(averages.finding(times())));
     }
 
-    /** Compares the times with the machines' average, if the checks show that the programs seek it, as in Berkeley. */
+    /// Compares the times with the machines' average, if the checks show that the programs seek it, as in Berkeley.
     Optional<Answer> comparisonWithAverage() {
         return checksAgreement && !checksBound ? Optional.of(averages.answer(times())) : Optional.empty();
     }
 
-    /** A failure stands, but anything else needs a readable time from every node with the rule. */
+    /// A failure stands, but anything else needs a readable time from every node with the rule.
     private Finding unlessIncomplete(Finding finding) {
         long cases = Math.max(1, finding.cases());
         Optional<Finding> gap = unreadable

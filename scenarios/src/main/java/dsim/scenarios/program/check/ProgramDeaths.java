@@ -21,29 +21,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The crashes of peers, and the reports that rules with {@code unlink} have read.
- *
- * <p>Programs often repeat a report, for example once for each seed. So a report counts only once, until its author
- * links to the peer again or the peer crashes again. A report may also come shortly after the peer's restart, because
- * the missed replies came before it.
- */
+/// The crashes of peers, and the reports that rules with `unlink` have read.
+///
+/// Programs often repeat a report, for example once for each seed. So a report counts only once, until its author links
+/// to the peer again or the peer crashes again. A report may also come shortly after the peer's restart, because the
+/// missed replies came before it.
 final class ProgramDeaths implements StateSink {
 
     static final Aggregate<ProgramDeaths> AGGREGATE = new Aggregate<>(ProgramDeaths::new);
 
-    /** How long after a restart a report may still mean the crash. The rule of the gossip lab needs up to 52 s. */
+    /// How long after a restart a report may still mean the crash. The rule of the gossip lab needs up to 52 s.
     private static final long LATE_REPORT_NANOS_MAX = Duration.ofMinutes(1).toNanos();
 
-    /** One crash of a peer. */
+    /// One crash of a peer.
     static final class Crash {
         final String peer;
         final long atNanos;
 
-        /** The time of each node's report, earliest first. */
+        /// The time of each node's report, earliest first.
         final Map<String, Long> reports = new LinkedHashMap<>();
 
-        /** The neighbours that have run since the crash, or since they linked to the dead peer. */
+        /// The neighbours that have run since the crash, or since they linked to the dead peer.
         private final Set<String> watchers = new HashSet<>();
 
         private long restartNanos = Long.MAX_VALUE;
@@ -57,7 +55,7 @@ final class ProgramDeaths implements StateSink {
             return !reports.isEmpty();
         }
 
-        /** Whether a neighbour is left to notice the crash. */
+        /// Whether a neighbour is left to notice the crash.
         boolean isWatched() {
             return !watchers.isEmpty();
         }
@@ -67,7 +65,7 @@ final class ProgramDeaths implements StateSink {
         }
     }
 
-    /** A report about a peer that was running. */
+    /// A report about a peer that was running.
     record FalseDeath(TraceEvent report, String peer) {
         String clause() {
             return DeathWords.falseDeath(report.node().host(), peer);
@@ -77,10 +75,10 @@ final class ProgramDeaths implements StateSink {
     private final ProgramOverlay overlay;
     private final boolean hasLinkRule;
 
-    /** The links that neither end has given up. Only such a link obliges a peer to report a crash. */
+    /// The links that neither end has given up. Only such a link obliges a peer to report a crash.
     private final ReportedLinks watchedLinks = new ReportedLinks();
 
-    /** The nodes with a rule for {@code unlink}. */
+    /// The nodes with a rule for `unlink`.
     private final Set<String> reporters = new LinkedHashSet<>();
 
     private final Set<String> running = new HashSet<>();
@@ -88,10 +86,10 @@ final class ProgramDeaths implements StateSink {
     private final List<Crash> crashes = new ArrayList<>();
     private final Map<String, Crash> lastCrashes = new HashMap<>();
 
-    /** For each peer, the nodes that have given it up. */
+    /// For each peer, the nodes that have given it up.
     private final SetMultimap<String, String> givenUpBy = LinkedHashMultimap.create();
 
-    /** The first false report about each peer, earliest first. */
+    /// The first false report about each peer, earliest first.
     private final Map<String, FalseDeath> falseDeaths = new LinkedHashMap<>();
 
     private ProgramDeaths(SharedAggregates run) {
@@ -171,12 +169,12 @@ final class ProgramDeaths implements StateSink {
         return !reporters.isEmpty();
     }
 
-    /** The crashes of peers, earliest first. */
+    /// The crashes of peers, earliest first.
     List<Crash> crashes() {
         return crashes;
     }
 
-    /** The crashes of the peers that are still down, and that nobody has reported. */
+    /// The crashes of the peers that are still down, and that nobody has reported.
     List<Crash> unreported() {
         return crashes.stream()
                 .filter(crash -> !crash.isReported() && !crash.hasRestarted())
@@ -187,9 +185,7 @@ final class ProgramDeaths implements StateSink {
         return List.copyOf(falseDeaths.values());
     }
 
-    /**
-     * The number of peers that have had a neighbour. Without a rule for {@code link}, all peers count as neighbours.
-     */
+    /// The number of peers that have had a neighbour. Without a rule for `link`, all peers count as neighbours.
     int linkedPeers() {
         if (hasLinkRule) {
             return linked.size();

@@ -28,21 +28,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/**
- * The overlay that the rules {@code link} and {@code unlink} describe. Its peers are the nodes with a rule for links,
- * and the nodes that they name. A link counts if either end has reported it since its last start, and both ends are
- * running.
- */
+/// The overlay that the rules `link` and `unlink` describe. Its peers are the nodes with a rule for links, and the
+/// nodes that they name. A link counts if either end has reported it since its last start, and both ends are running.
 public final class ProgramOverlay extends OverlayGraph implements StateSink {
 
     static final Aggregate<ProgramOverlay> AGGREGATE = new Aggregate<>(ProgramOverlay::new);
 
-    /** The metrics that a run has if {@link #isIn} its scenario. */
+    /// The metrics that a run has if [#isIn] its scenario.
     public static final ImmutableList<MetricDefinition> METRICS = metrics(AGGREGATE);
 
     private final Set<String> allPeers = new LinkedHashSet<>();
 
-    /** A dead peer keeps its links for the picture, until its neighbours unlink it. */
+    /// A dead peer keeps its links for the picture, until its neighbours unlink it.
     private final ReportedLinks links = new ReportedLinks();
 
     private final Set<String> started = new HashSet<>();
@@ -53,12 +50,12 @@ public final class ProgramOverlay extends OverlayGraph implements StateSink {
                 .forEach(node -> allPeers.add(node.host()));
     }
 
-    /** Whether a group of the scenario has a rule for links. */
+    /// Whether a group of the scenario has a rule for links.
     public static boolean isIn(Scenario scenario) {
         return ProgramSettings.anyIn(scenario, settings -> settings.has(WatchRule.Key.LINK));
     }
 
-    /** Adds the answer and the pictures to the report of a run. */
+    /// Adds the answer and the pictures to the report of a run.
     public static ReportObserver report(SharedAggregates run) {
         return new Report(run.of(AGGREGATE));
     }

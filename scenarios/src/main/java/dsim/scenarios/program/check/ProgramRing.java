@@ -27,10 +27,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The check {@code successors-right} among programs. A node's successor, a finger and the owner of a key are all the
- * first running id at or after some number, so the check needs no number of bits.
- */
+/// The check `successors-right` among programs. A node's successor, a finger and the owner of a key are all the first
+/// running id at or after some number, so the check needs no number of bits.
 final class ProgramRing implements TraceSink {
 
     static final Aggregate<ProgramRing> AGGREGATE = new Aggregate<>(shared -> new ProgramRing(
@@ -41,11 +39,9 @@ final class ProgramRing implements TraceSink {
     private static final int IDS_SHOWN = 8;
     private static final String PRINT_AGAIN = "Let each node print its table after every change, or every few seconds";
 
-    /**
-     * A statement that does not agree with the ring.
-     *
-     * @param right the id of the right successor; empty if the statement contains something other than numbers
-     */
+    /// A statement that does not agree with the ring.
+    ///
+    /// @param right the id of the right successor; empty if the statement contains something other than numbers
     record Mismatch(TraceEvent event, KnowsSuccessor statement, Optional<String> right) {
 
         String claim() {
@@ -60,23 +56,23 @@ final class ProgramRing implements TraceSink {
     private final List<Address> members;
     private final List<Address> reporters;
 
-    /** The programs that have started and are still judged. A client without an id is also judged after its exit. */
+    /// The programs that have started and are still judged. A client without an id is also judged after its exit.
     private final Set<Address> present = new LinkedHashSet<>();
 
-    /** The ids of the running members, including dsim's own. */
+    /// The ids of the running members, including dsim's own.
     private final Map<Address, String> ids = new LinkedHashMap<>();
 
     private final NavigableMap<BigInteger, Address> ring = new TreeMap<>();
 
-    /** The last statement of each node about each key. */
+    /// The last statement of each node about each key.
     private final Map<Address, Map<String, TraceEvent>> statements = new HashMap<>();
 
     private final Map<Subject, Mismatch> mismatches = new LinkedHashMap<>();
 
-    /** Becomes 16 as soon as a number without {@code 0x} contains a letter. */
+    /// Becomes 16 as soon as a number without `0x` contains a letter.
     private int radix = 10;
 
-    /** Whether a program has printed a number with {@code 0x}, so that dsim shows the ids in that form too. */
+    /// Whether a program has printed a number with `0x`, so that dsim shows the ids in that form too.
     private boolean hasPrefix;
 
     private long changedAtIndex;
@@ -157,7 +153,7 @@ final class ProgramRing implements TraceSink {
         present.forEach(node -> statementsOf(node).values().forEach(this::judge));
     }
 
-    /** Whether a node has printed a finger or the owner of a key, and not only its own successor. */
+    /// Whether a node has printed a finger or the owner of a key, and not only its own successor.
     boolean hasKeys() {
         return statements.values().stream()
                 .flatMap(byKey -> byKey.keySet().stream())
@@ -197,24 +193,24 @@ final class ProgramRing implements TraceSink {
         }
     }
 
-    /** The number of statements that count. */
+    /// The number of statements that count.
     int count() {
         return statements.values().stream().mapToInt(Map::size).sum();
     }
 
-    /** The statements that do not agree with the ring at this moment. */
+    /// The statements that do not agree with the ring at this moment.
     List<Mismatch> mismatches() {
         return List.copyOf(mismatches.values());
     }
 
-    /** The ring in words, such as {@code the ring 1, 5, 9}. */
+    /// The ring in words, such as `the ring 1, 5, 9`.
     String description() {
         return ring.size() > IDS_SHOWN
                 ? "the ring of " + Numbers.counted(ring.size(), "node")
                 : ring.keySet().stream().map(this::shown).collect(Collectors.joining(", ", "the ring ", ""));
     }
 
-    /** Says why the ring is unknown, so that no statement can be judged. */
+    /// Says why the ring is unknown, so that no statement can be judged.
     Optional<Finding> lackOfRing() {
         for (Address node : present) {
             Optional<Address> owner = number(ids.getOrDefault(node, "")).map(ring::get);

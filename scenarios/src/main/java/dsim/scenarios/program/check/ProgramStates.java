@@ -11,10 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The check {@code same-state} among programs, which may exit. A program that has exited is not compared with programs
- * that go on. Once all have ended, the last states of the programs that exited with status 0 are compared.
- */
+/// The check `same-state` among programs, which may exit. A program that has exited is not compared with programs that
+/// go on. Once all have ended, the last states of the programs that exited with status 0 are compared.
 final class ProgramStates implements DelegatingCondition, StateSink {
 
     private final ImmutableSet<Address> members;

@@ -6,10 +6,8 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
 import java.util.Set;
 
-/**
- * The neighbours that each peer has reported since its last start. An {@code unlink} withdraws the peer's own report.
- * If the peer has never reported that link, the {@code unlink} withdraws the report of the other end.
- */
+/// The neighbours that each peer has reported since its last start. An `unlink` withdraws the peer's own report. If the
+/// peer has never reported that link, the `unlink` withdraws the report of the other end.
 final class ReportedLinks {
 
     private final SetMultimap<String, String> current = LinkedHashMultimap.create();

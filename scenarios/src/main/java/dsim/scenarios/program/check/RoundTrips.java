@@ -17,26 +17,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The check {@code clocks-within-bound} among programs. It compares the first time that a client prints after an answer
- * with the clock of the node that has answered. Cristian's bound is half the round trip, minus the least latency.
- */
+/// The check `clocks-within-bound` among programs. It compares the first time that a client prints after an answer with
+/// the clock of the node that has answered. Cristian's bound is half the round trip, minus the least latency.
 final class RoundTrips {
 
-    /** Many programs read their clocks in whole milliseconds. */
+    /// Many programs read their clocks in whole milliseconds.
     private static final long SLACK_NANOS = 2_000_000;
 
-    /** How long dsim may delay a thread that it interrupts. */
+    /// How long dsim may delay a thread that it interrupts.
     private static final long INTERRUPTION_MAX_NANOS = 100_000_000;
 
-    /**
-     * A printed time after an answer.
-     *
-     * @param tripNanos the longest round trip since the client's previous time
-     * @param withHandshakeNanos likewise, but with the time for connecting, which some programs count too
-     * @param slackNanos the part of the error that the printed digits, the client's drift and its delays may explain
-     * @param wasOffNanos the difference between the client's machine and the server, without its sign
-     */
+    /// A printed time after an answer.
+    ///
+    /// @param tripNanos the longest round trip since the client's previous time
+    /// @param withHandshakeNanos likewise, but with the time for connecting, which some programs count too
+    /// @param slackNanos the part of the error that the printed digits, the client's drift and its delays may explain
+    /// @param wasOffNanos the difference between the client's machine and the server, without its sign
     record Estimate(
             ClockReading time,
             ClockReading server,
@@ -53,29 +49,27 @@ final class RoundTrips {
             return Math.max(0, tripNanos / 2 - leastLatencyNanos);
         }
 
-        /**
-         * Whether the time is right for a client that counts the handshake. That client adds about as much as a wrong
-         * client that adds the whole round trip, so the time cannot tell the two apart.
-         */
+        /// Whether the time is right for a client that counts the handshake. That client adds about as much as a wrong
+        /// client that adds the whole round trip, so the time cannot tell the two apart.
         boolean mayCountHandshake(long leastLatencyNanos) {
             return errorNanos() > 0 && errorNanos() <= withHandshakeNanos / 2 - leastLatencyNanos + slackNanos;
         }
     }
 
-    /** The questions of one process since it last printed a time. */
+    /// The questions of one process since it last printed a time.
     private static final class Client {
-        /** When the client began its latest connection; negative if it has printed a time since. */
+        /// When the client began its latest connection; negative if it has printed a time since.
         private long connectingAt = -1;
 
         private long askedAt = -1;
         private boolean isAnswered;
 
-        /** Whether the client has only connected. The round trip begins again if it then sends a request. */
+        /// Whether the client has only connected. The round trip begins again if it then sends a request.
         private boolean hasOnlyConnected;
 
         private long pausedAt;
 
-        /** Pauses and thread switches lengthen the round trip that the client measures, or delay its line. */
+        /// Pauses and thread switches lengthen the round trip that the client measures, or delay its line.
         private long heldUpNanos;
 
         private long tripNanos;
@@ -91,7 +85,7 @@ final class RoundTrips {
             }
         }
 
-        /** An answer may arrive in parts. Its last part ends the round trip. */
+        /// An answer may arrive in parts. Its last part ends the round trip.
         void answer(long nowNanos) {
             tripNanos = Math.max(tripNanos, nowNanos - askedAt);
             withHandshakeNanos = Math.max(withHandshakeNanos, nowNanos - (connectingAt < 0 ? askedAt : connectingAt));
@@ -103,7 +97,7 @@ final class RoundTrips {
     private final Map<String, Client> clients = new HashMap<>();
     private final Set<String> connecting = new HashSet<>();
 
-    /** The pairs of a client and its server. The client is the node that connects, or else sends first. */
+    /// The pairs of a client and its server. The client is the node that connects, or else sends first.
     private final Set<List<String>> asking = new HashSet<>();
 
     private final Set<String> servers = new HashSet<>();
@@ -120,7 +114,7 @@ final class RoundTrips {
         this.clocks = clocks;
     }
 
-    /** The least time that a message needs on any of the links. */
+    /// The least time that a message needs on any of the links.
     static long leastLatencyNanos(List<Link> links) {
         return links.stream().mapToLong(link -> least(link.latency())).min().orElse(0);
     }
@@ -184,7 +178,7 @@ final class RoundTrips {
         }
     }
 
-    /** A server that prints another time than its machine's keeps a clock of its own. */
+    /// A server that prints another time than its machine's keeps a clock of its own.
     private ClockReading clockOfServer(ClockReading machine) {
         return clocks.timeOf(machine.node())
                 .filter(time -> Math.abs(time.aheadOf(machine)) > time.unitNanos() + TOLERANCE_NANOS)
@@ -216,7 +210,7 @@ final class RoundTrips {
         client.withHandshakeNanos = 0;
     }
 
-    /** The last estimate of a node. */
+    /// The last estimate of a node.
     Optional<Estimate> of(String node) {
         return Optional.ofNullable(latest.get(node));
     }
@@ -249,11 +243,9 @@ final class RoundTrips {
         worstNanos = Math.max(worstNanos, Math.abs(error));
     }
 
-    /**
-     * The finding on all estimates so far.
-     *
-     * @param expected the nodes that must have printed a time after an answer, unless they are servers
-     */
+    /// The finding on all estimates so far.
+    ///
+    /// @param expected the nodes that must have printed a time after an answer, unless they are servers
     Finding finding(Set<Address> expected, long leastLatencyNanos) {
         unjudged.forEach(estimate -> judge(estimate, leastLatencyNanos));
         unjudged.clear();

@@ -13,23 +13,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The terms in which nodes claim to lead. A higher term ends the role of a former leader, even if that node prints
- * nothing.
- *
- * <p>The fault {@code crash: leader} and the condition {@code has-leader} refer to the leader with the highest term. A
- * term may consist of several numbers, such as {@code 3.1}, which are compared from left to right.
- *
- * <p>For the conditions {@code at-most-one-leader}, {@code two-leaders} and {@code leader-agreed}, an old leader still
- * leads until it prints that it has stepped down. But if all {@code watch} rules about leaders use {@code leader:
- * self}, dsim assumes that the old leader steps down when another node is elected in a higher term.
- */
+/// The terms in which nodes claim to lead. A higher term ends the role of a former leader, even if that node prints
+/// nothing.
+///
+/// The fault `crash: leader` and the condition `has-leader` refer to the leader with the highest term. A term may
+/// consist of several numbers, such as `3.1`, which are compared from left to right.
+///
+/// For the conditions `at-most-one-leader`, `two-leaders` and `leader-agreed`, an old leader still leads until it
+/// prints that it has stepped down. But if all `watch` rules about leaders use `leader: self`, dsim assumes that the
+/// old leader steps down when another node is elected in a higher term.
 final class Terms {
 
     private static final Splitter NUMBERS =
             Splitter.on(CharMatcher.inRange('0', '9').negate()).omitEmptyStrings();
 
-    /** A term may consist of several numbers, like the ballot {@code (3, 1)} of Paxos. */
+    /// A term may consist of several numbers, like the ballot `(3, 1)` of Paxos.
     private static final Comparator<Iterable<BigInteger>> ORDER =
             Comparators.lexicographical(Comparator.<BigInteger>naturalOrder());
 
@@ -49,7 +47,7 @@ final class Terms {
         superseded.remove(node);
     }
 
-    /** Whether another node has claimed a higher term than the latest term of this node. */
+    /// Whether another node has claimed a higher term than the latest term of this node.
     boolean isSuperseded(Address node) {
         return claims.containsKey(node) && claims.get(node).equals(superseded.get(node));
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A check of leaders that is vacuous if its verdict depends on which node an id means. */
+/// A check of leaders that is vacuous if its verdict depends on which node an id means.
 final class UnambiguousCheck implements DelegatingCondition {
 
     private final LeaderReadings readings;
@@ -19,13 +19,11 @@ final class UnambiguousCheck implements DelegatingCondition {
     private final boolean isInvariant;
     private Optional<String> earlierDoubt = Optional.empty();
 
-    /**
-     * Applies a check to both readings.
-     *
-     * @param ambiguity a further doubt, which matters only if the check holds
-     * @param isInvariant whether the check covers the whole run, so that it stays vacuous once the readings have
-     *     differed
-     */
+    /// Applies a check to both readings.
+    ///
+    /// @param ambiguity a further doubt, which matters only if the check holds
+    /// @param isInvariant whether the check covers the whole run, so that it stays vacuous once the readings have
+    ///     differed
     UnambiguousCheck(
             LeaderReadings readings,
             Function<Leaders, Condition> check,
@@ -38,7 +36,7 @@ final class UnambiguousCheck implements DelegatingCondition {
         this.isInvariant = isInvariant;
     }
 
-    /** The check in the likely reading, without any doubt. */
+    /// The check in the likely reading, without any doubt.
     Condition likely() {
         return readings.likely().equals(readings.byClaims()) ? byClaims : byNumbers;
     }

@@ -24,79 +24,75 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * The state of one node's disk that would survive a power loss. {@code docs/power-loss.md} describes the model.
- *
- * <p>Programs write real files, and their runtimes only announce the syncs and the paths that they change. This class
- * copies a file at its sync, and rewrites the real files at the loss. The time of the next loss is known, so nothing is
- * copied before the kernel's last write-back.
- *
- * <p>Half of the power losses destroy all data that is not yet safe on the disk. They also undo any creation, renaming
- * or truncation of a file that is not yet safe. But dsim does not undo these three operations if the program has
- * removed a file since the last sync, or if it uses synchronous writes.
- *
- * <p>In the other half of the power losses, dsim does not undo the creation, renaming or truncation of any file. Each
- * file keeps all of its unsynced writes, none of them, or the part before some multiple of 512 bytes. The last case is
- * called a torn write. Opening a file with the mode {@code w} truncates it, so a file that you overwrite in this way
- * can end up empty.
- *
- * <p>The number of lost bytes in a report includes both appended and overwritten bytes. A byte that was overwritten
- * with the same value does not count.
- *
- * <p>If the power loss aims at a role such as {@code leader}, or at a random node, dsim does not know beforehand which
- * node will lose power. Then the slow syncs also happen on the nodes that keep their power.
- *
- * <p>In a program with several threads, dsim never cuts the power while SQLite is syncing.
- *
- * <p>dsim may fail to notice that a file was shortened by native code, by {@code mmap.resize} or by a subclass of
- * {@code RandomAccessFile}. If the shortened file has not reached the disk yet, a power loss can bring the removed
- * bytes back.
- *
- * <p>The kernel's last write-back happens between 0.3 and 30 s before the power loss.
- */
+/// The state of one node's disk that would survive a power loss. `docs/power-loss.md` describes the model.
+///
+/// Programs write real files, and their runtimes only announce the syncs and the paths that they change. This class
+/// copies a file at its sync, and rewrites the real files at the loss. The time of the next loss is known, so nothing
+/// is copied before the kernel's last write-back.
+///
+/// Half of the power losses destroy all data that is not yet safe on the disk. They also undo any creation, renaming or
+/// truncation of a file that is not yet safe. But dsim does not undo these three operations if the program has removed
+/// a file since the last sync, or if it uses synchronous writes.
+///
+/// In the other half of the power losses, dsim does not undo the creation, renaming or truncation of any file. Each
+/// file keeps all of its unsynced writes, none of them, or the part before some multiple of 512 bytes. The last case is
+/// called a torn write. Opening a file with the mode `w` truncates it, so a file that you overwrite in this way can end
+/// up empty.
+///
+/// The number of lost bytes in a report includes both appended and overwritten bytes. A byte that was overwritten with
+/// the same value does not count.
+///
+/// If the power loss aims at a role such as `leader`, or at a random node, dsim does not know beforehand which node
+/// will lose power. Then the slow syncs also happen on the nodes that keep their power.
+///
+/// In a program with several threads, dsim never cuts the power while SQLite is syncing.
+///
+/// dsim may fail to notice that a file was shortened by native code, by `mmap.resize` or by a subclass of
+/// `RandomAccessFile`. If the shortened file has not reached the disk yet, a power loss can bring the removed bytes
+/// back.
+///
+/// The kernel's last write-back happens between 0.3 and 30 s before the power loss.
 public final class DurableDisk implements AutoCloseable {
 
-    /** The calls that a runtime announces. */
+    /// The calls that a runtime announces.
     public enum Call {
-        /** A sync of a file or directory, during which the power may fail. */
+        /// A sync of a file or directory, during which the power may fail.
         SYNC,
-        /** A sync whose caller cannot wait, or the copying of a user's file to the node's disk. */
+        /// A sync whose caller cannot wait, or the copying of a user's file to the node's disk.
         SYNC_AT_ONCE,
         SYNC_ALL,
         OPEN_SYNCHRONOUS,
-        /** A file has just been truncated, or opened with truncation. */
+        /// A file has just been truncated, or opened with truncation.
         TRUNCATED
     }
 
     private static final long MILLI = 1_000_000;
     private static final long NEVER = -1;
 
-    /** Linux writes changed data back after this time. */
+    /// Linux writes changed data back after this time.
     private static final long WRITE_BACK_NANOS = 30_000 * MILLI;
 
-    /** The journal of ext4 commits changed names after this time. */
+    /// The journal of ext4 commits changed names after this time.
     private static final long COMMIT_NANOS = 5_000 * MILLI;
 
-    /** A sync that begins so shortly before the loss may still be running when the power fails. */
+    /// A sync that begins so shortly before the loss may still be running when the power fails.
     static final long STALL_NANOS = 250 * MILLI;
 
     private final Path top;
     private final StreamKey key;
     private final SafeNames names;
 
-    /** The paths that may have changed since the names were last made safe. */
+    /// The paths that may have changed since the names were last made safe.
     private final Set<ChangedPath> changed = new LinkedHashSet<>();
 
-    /**
-     * The paths of the latest operation. If it first has to copy a user's file, it happens only after the sync of that
-     * copy.
-     */
+    /// The paths of the latest operation. If it first has to copy a user's file, it happens only after the sync of that
+    /// copy.
     private final Queue<ChangedPath> latest = EvictingQueue.create(2);
 
     private final Set<DurableFile> truncated = new LinkedHashSet<>();
     private final Set<DurableFile> owingCopy = new LinkedHashSet<>();
 
-    /** The time of the power loss whose last write-back has happened. */
+    /// The time of the power loss whose last write-back has happened.
     private long lossAt = NEVER;
 
     private long previousStepAt;
@@ -108,10 +104,8 @@ public final class DurableDisk implements AutoCloseable {
         this.names = new SafeNames(top);
     }
 
-    /**
-     * Catches up with the work of the kernel. This is early enough, because files change only in the steps of the
-     * program.
-     */
+    /// Catches up with the work of the kernel. This is early enough, because files change only in the steps of the
+    /// program.
     public void beforeStep(long now, OptionalLong nextLoss) {
         long next = nextLoss.orElse(lossAt);
         try {
@@ -148,12 +142,12 @@ public final class DurableDisk implements AutoCloseable {
         latest.add(change);
     }
 
-    /** How many of the hard links to a file belong to its {@link DurableFile}. */
+    /// How many of the hard links to a file belong to its [DurableFile].
     public int hiddenLinks(String inode) {
         return names.file(inode).isPresent() ? 1 : 0;
     }
 
-    /** Returns 0 if the call is done, or else the milliseconds after which the program has to announce it again. */
+    /// Returns 0 if the call is done, or else the milliseconds after which the program has to announce it again.
     public long announce(long now, Call call, String inode) {
         long left = lossAt - now;
         if (left < 0 && call != Call.OPEN_SYNCHRONOUS) {
@@ -202,7 +196,7 @@ public final class DurableDisk implements AutoCloseable {
         }
     }
 
-    /** Makes the names and truncations of all files safe, as a commit of the journal of ext4 does. */
+    /// Makes the names and truncations of all files safe, as a commit of the journal of ext4 does.
     private void syncNames() throws IOException {
         names.commit(changed);
         changed.removeIf(change -> change.kind() != ChangedPath.Kind.DATABASE);
@@ -210,12 +204,9 @@ public final class DurableDisk implements AutoCloseable {
         truncated.clear();
     }
 
-    /**
-     * Changes the real files to a state that the disk may have had, and returns the losses, or
-     * {@link Unsynced#NOTHING}.
-     *
-     * @param clock the time on the node's clock, which the changed files get in place of the real time
-     */
+    /// Changes the real files to a state that the disk may have had, and returns the losses, or [Unsynced#NOTHING].
+    ///
+    /// @param clock the time on the node's clock, which the changed files get in place of the real time
     public List<Unsynced> losePower(long now, Instant clock) {
         beforeStep(now, OptionalLong.empty());
         try {
@@ -256,11 +247,9 @@ public final class DurableDisk implements AutoCloseable {
         return losses;
     }
 
-    /**
-     * Whether the changes of names since the last sync may be undone. A synchronous write may have committed them. The
-     * removal of a file counts as a commit too, or else SQLite would lose its last transaction, as it really can with
-     * {@code synchronous=FULL}.
-     */
+    /// Whether the changes of names since the last sync may be undone. A synchronous write may have committed them. The
+    /// removal of a file counts as a commit too, or else SQLite would lose its last transaction, as it really can with
+    /// `synchronous=FULL`.
     private boolean mayUndo(Map<Path, DiskEntry> present) {
         Set<DiskEntry> existing = new HashSet<>(present.values());
         Set<DiskEntry> earlier = new HashSet<>(names.safe().values());
@@ -317,7 +306,7 @@ public final class DurableDisk implements AutoCloseable {
         }
     }
 
-    /** A file outside the working directory is named without its folders, which can differ between machines. */
+    /// A file outside the working directory is named without its folders, which can differ between machines.
     private String nameOf(Path path) {
         Path work = top.resolve("work");
         return String.valueOf(path.startsWith(work) ? work.relativize(path) : path.getFileName());

@@ -19,21 +19,19 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * One file of a {@link DurableDisk}, under any name, with the content that is safe. The file gets a hard link that the
- * runtimes hide from the program, so that it can be read after its removal, and so that no other file gets its inode
- * number.
- */
+/// One file of a [DurableDisk], under any name, with the content that is safe. The file gets a hard link that the
+/// runtimes hide from the program, so that it can be read after its removal, and so that no other file gets its inode
+/// number.
 final class DurableFile implements DiskEntry {
 
-    /** The part of its unsynced changes that a file keeps. */
+    /// The part of its unsynced changes that a file keeps.
     enum Kept {
         NONE,
         SOME,
         ALL
     }
 
-    /** Copying a file of this size takes less than a millisecond. */
+    /// Copying a file of this size takes less than a millisecond.
     private static final long SMALL_BYTES = 1 << 20;
 
     final String inode;
@@ -41,16 +39,16 @@ final class DurableFile implements DiskEntry {
     private final Set<PosixFilePermission> permissions;
     private FileContent safe = FileContent.EMPTY;
 
-    /** The time that was left until the power loss when the content was copied. */
+    /// The time that was left until the power loss when the content was copied.
     private long leftAtCopy = Long.MAX_VALUE;
 
-    /** Whether a sync still has to be copied. Until then, the whole file counts as safe. */
+    /// Whether a sync still has to be copied. Until then, the whole file counts as safe.
     private boolean owesCopy;
 
-    /** The shortest length to which the file was truncated since it was copied. */
+    /// The shortest length to which the file was truncated since it was copied.
     private long truncatedTo = Long.MAX_VALUE;
 
-    /** Whether each write is synced, as with {@code O_SYNC}. */
+    /// Whether each write is synced, as with `O_SYNC`.
     boolean writesThrough;
 
     DurableFile(Path path, String inode, Path top) throws IOException {
@@ -59,7 +57,7 @@ final class DurableFile implements DiskEntry {
         this.link = Files.createLink(top.resolve("durable-" + inode), path);
     }
 
-    /** Opens the file, whatever permissions the program has given it. */
+    /// Opens the file, whatever permissions the program has given it.
     private FileChannel open() throws IOException {
         try {
             return FileChannel.open(link, READ, WRITE, NOFOLLOW_LINKS);
@@ -87,11 +85,9 @@ final class DurableFile implements DiskEntry {
         copyIfDue(leftNanos);
     }
 
-    /**
-     * Copies the content after a sync, and returns whether it has done so. Only the last sync before the power loss
-     * matters, so a large file is not copied again until half of the remaining time has passed, or the loss is
-     * imminent. A late copy can only save more data, as an early write-back of the kernel would.
-     */
+    /// Copies the content after a sync, and returns whether it has done so. Only the last sync before the power loss
+    /// matters, so a large file is not copied again until half of the remaining time has passed, or the loss is
+    /// imminent. A late copy can only save more data, as an early write-back of the kernel would.
     boolean copyIfDue(long leftNanos) throws IOException {
         boolean isDue = owesCopy
                 && (leftNanos <= Math.max(DurableDisk.STALL_NANOS, leftAtCopy / 2) || Files.size(link) <= SMALL_BYTES);
@@ -108,7 +104,7 @@ final class DurableFile implements DiskEntry {
         truncatedTo = Math.min(truncatedTo, Files.size(link));
     }
 
-    /** Makes sure that the bytes that were cut off never return. */
+    /// Makes sure that the bytes that were cut off never return.
     void commitTruncation() {
         if (truncatedTo < safe.size()) {
             safe = safe.prefix(truncatedTo);
@@ -119,7 +115,7 @@ final class DurableFile implements DiskEntry {
         return writesThrough || owesCopy;
     }
 
-    /** Takes unsynced changes out of the real file, and returns the loss if there is one. */
+    /// Takes unsynced changes out of the real file, and returns the loss if there is one.
     Optional<Unsynced> lose(String name, Kept kept, Rng random) throws IOException {
         if (kept == Kept.ALL || isAllSafe()) {
             return Optional.empty();
@@ -141,7 +137,7 @@ final class DurableFile implements DiskEntry {
         return Optional.of(new Unsynced(bytes == 0 ? Unsynced.Effect.RESIZING_UNDONE : effect, name, bytes));
     }
 
-    /** Creates the file again after it has lost all its names. */
+    /// Creates the file again after it has lost all its names.
     void recreate(Path path) throws IOException {
         try (FileChannel copy = FileChannel.open(Files.createFile(path), WRITE)) {
             read().writeTo(copy, 0);

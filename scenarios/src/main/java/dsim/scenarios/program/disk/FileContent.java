@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** A copy of the bytes of a file. Blocks of zeros, as in a preallocated log, take no memory. */
+/// A copy of the bytes of a file. Blocks of zeros, as in a preallocated log, take no memory.
 final class FileContent {
 
     static final FileContent EMPTY = new FileContent(0);
@@ -19,7 +19,7 @@ final class FileContent {
 
     private final long size;
 
-    /** The blocks by their offsets. The last block of the file may be shorter than the others. */
+    /// The blocks by their offsets. The last block of the file may be shorter than the others.
     private final Map<Long, byte[]> blocks = new TreeMap<>();
 
     private FileContent(long size) {
@@ -52,10 +52,8 @@ final class FileContent {
         return size;
     }
 
-    /**
-     * The number of changed or appended bytes in each sector that has some, by its offset. Preallocated blocks do not
-     * count.
-     */
+    /// The number of changed or appended bytes in each sector that has some, by its offset. Preallocated blocks do not
+    /// count.
     NavigableMap<Long, Integer> changesSince(FileContent old) {
         NavigableMap<Long, Integer> changes = new TreeMap<>();
         for (long start = 0; start < size; start += BLOCK) {
@@ -72,7 +70,7 @@ final class FileContent {
         return changes;
     }
 
-    /** Replaces the bytes of a file from an offset on. */
+    /// Replaces the bytes of a file from an offset on.
     void writeTo(FileChannel file, long offset) throws IOException {
         file.truncate(offset);
         for (Map.Entry<Long, byte[]> block : blocks.entrySet()) {

@@ -19,20 +19,20 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The names on a {@link DurableDisk} that would survive a power loss, and the files to which they refer. */
+/// The names on a [DurableDisk] that would survive a power loss, and the files to which they refer.
 final class SafeNames {
 
-    /** The folders with the program's files. The others, such as {@code etc}, belong to dsim. */
+    /// The folders with the program's files. The others, such as `etc`, belong to dsim.
     private static final ImmutableList<String> VIEWS = ImmutableList.of("work", "root");
 
     private final Path top;
     private final NavigableMap<Path, DiskEntry> safe = new TreeMap<>();
     private final Map<String, DurableFile> byInode = new HashMap<>();
 
-    /** Each file, once for each of its safe names. */
+    /// Each file, once for each of its safe names.
     private final Multiset<DurableFile> named = HashMultiset.create();
 
-    /** The files that have lost a name during the present commit. */
+    /// The files that have lost a name during the present commit.
     private final List<DurableFile> unlinked = new ArrayList<>();
 
     SafeNames(Path top) {
@@ -43,7 +43,7 @@ final class SafeNames {
         return safe;
     }
 
-    /** The names that the program sees now. */
+    /// The names that the program sees now.
     NavigableMap<Path, DiskEntry> present() throws IOException {
         NavigableMap<Path, DiskEntry> found = new TreeMap<>();
         for (String view : VIEWS) {
@@ -60,7 +60,7 @@ final class SafeNames {
         return Optional.ofNullable(byInode.get(inode));
     }
 
-    /** Makes the present names safe, given that nothing but these paths has changed since the last commit. */
+    /// Makes the present names safe, given that nothing but these paths has changed since the last commit.
     void commit(Iterable<ChangedPath> changes) throws IOException {
         if (safe.isEmpty()) {
             for (String view : VIEWS) {
@@ -76,7 +76,7 @@ final class SafeNames {
         forgetNameless();
     }
 
-    /** Follows the path from the top, because the runtime may have replaced a link on the way by a directory. */
+    /// Follows the path from the top, because the runtime may have replaced a link on the way by a directory.
     private void update(ChangedPath change) throws IOException {
         Path path = top;
         for (Path name : top.relativize(change.path())) {
@@ -91,7 +91,7 @@ final class SafeNames {
         }
     }
 
-    /** Replaces the safe names at and below a path by the present names. */
+    /// Replaces the safe names at and below a path by the present names.
     private void relist(Path path) throws IOException {
         Map<Path, DiskEntry> found = new HashMap<>();
         list(path, found);

@@ -13,12 +13,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The names of entries of the {@link Cache}, which follow from the contents of files. Thread safe. */
+/// The names of entries of the [Cache], which follow from the contents of files. Thread safe.
 final class CacheKeys {
 
     private static final long SETTLED_MILLIS = 2000;
 
-    /** Each run of a hunt needs the hashes of the same jars. */
+    /// Each run of a hunt needs the hashes of the same jars.
     private static final Map<List<Object>, HashCode> OF_JARS = CacheBuilder.newBuilder()
             .maximumSize(10_000)
             .<List<Object>, HashCode>build()
@@ -35,7 +35,7 @@ final class CacheKeys {
         return hash.hash().toString().substring(0, 32);
     }
 
-    /** A jar that has just been written is read each time: a further change might leave its time as it is. */
+    /// A jar that has just been written is read each time: a further change might leave its time as it is.
     private static HashCode hashOf(Path file) throws IOException {
         BasicFileAttributes state = Files.readAttributes(file, BasicFileAttributes.class);
         List<Object> key = Arrays.asList(file, state.fileKey(), state.size(), state.lastModifiedTime());

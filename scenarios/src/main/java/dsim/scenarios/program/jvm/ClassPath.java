@@ -33,7 +33,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The code that a command line runs: its sources, class files and jars. Finding them runs and compiles nothing. */
+/// The code that a command line runs: its sources, class files and jars. Finding them runs and compiles nothing.
 final class ClassPath {
 
     static final int DEPTH_MAX = 16;
@@ -47,13 +47,13 @@ final class ClassPath {
     private final Set<Path> jars = new LinkedHashSet<>();
     private final Map<Path, JavaSourceFile> sources = new LinkedHashMap<>();
 
-    /** The class files, by their paths relative to their directory of the class path. */
+    /// The class files, by their paths relative to their directory of the class path.
     private final Map<String, Path> classFiles = new TreeMap<>();
 
-    /** The names in the sources and classes so far. Only a directory with such a name can be one of their packages. */
+    /// The names in the sources and classes so far. Only a directory with such a name can be one of their packages.
     private final Set<String> names = new HashSet<>();
 
-    /** The paths of the command start from the folder. */
+    /// The paths of the command start from the folder.
     ClassPath(JavaCommand command, Path folder, Edition edition) throws IOException {
         this.edition = edition;
         this.command = command;
@@ -83,7 +83,7 @@ final class ClassPath {
                 : Optional.empty();
     }
 
-    /** Adds an entry. As in Java, an entry that does not exist is no error. */
+    /// Adds an entry. As in Java, an entry that does not exist is no error.
     private void addEntry(Path folder, String entry) throws IOException {
         if (entry.endsWith("*")) {
             for (File file : list(folder.resolve(entry.substring(0, entry.length() - 1)))) {
@@ -103,7 +103,7 @@ final class ClassPath {
         entries.add(directory);
     }
 
-    /** Adds a jar, and the entries that its manifest names. */
+    /// Adds a jar, and the entries that its manifest names.
     private void addJar(Path jar) throws IOException {
         if (Files.isRegularFile(jar) && jars.add(jar.toRealPath())) {
             entries.add(jar.toRealPath());
@@ -113,7 +113,7 @@ final class ClassPath {
         }
     }
 
-    /** A value of the manifest of a jar; empty if it has none. */
+    /// A value of the manifest of a jar; empty if it has none.
     static String attribute(Path jar, Attributes.Name name) {
         try (JarFile file = new JarFile(jar.toFile(), false)) {
             Manifest manifest = file.getManifest();
@@ -132,7 +132,7 @@ final class ClassPath {
                 .toList();
     }
 
-    /** Below the top, a source counts only in the directory of its package, so that other projects there do not. */
+    /// Below the top, a source counts only in the directory of its package, so that other projects there do not.
     private void search(Path root, Path directory, int depth) throws IOException {
         for (File entry : list(directory)) {
             Path file = entry.toPath();
@@ -151,7 +151,7 @@ final class ClassPath {
         }
     }
 
-    /** A class file has its own name in it, which its path has to be. */
+    /// A class file has its own name in it, which its path has to be.
     private void addClass(String path, Path file) throws IOException {
         if (!classFiles.containsKey(path)) {
             String content = new String(Files.readAllBytes(file), UTF_8);
@@ -162,10 +162,7 @@ final class ClassPath {
         }
     }
 
-    /**
-     * Whether a class file lies beside its source. An earlier {@code javac} has left it there, so it may be out of
-     * date.
-     */
+    /// Whether a class file lies beside its source. An earlier `javac` has left it there, so it may be out of date.
     static boolean isCompiledSource(Path file) {
         return file.toString().endsWith(".class")
                 && Files.exists(
@@ -177,7 +174,7 @@ final class ClassPath {
         addNames(source.text());
     }
 
-    /** In a class file, the name of a type follows an {@code L}, or the byte of its length. */
+    /// In a class file, the name of a type follows an `L`, or the byte of its length.
     private void addNames(String text) {
         NAME.matcher(text)
                 .results()
@@ -189,7 +186,7 @@ final class ClassPath {
         return command;
     }
 
-    /** The file that the command names, or that has the name of its class. */
+    /// The file that the command names, or that has the name of its class.
     Optional<JavaSourceFile> mainSource() {
         String name = command.main().replace('.', '/');
         return mainSource.or(() -> sources.values().stream()
@@ -199,7 +196,7 @@ final class ClassPath {
                 .findFirst());
     }
 
-    /** The directories and jars, in the order of the command. */
+    /// The directories and jars, in the order of the command.
     Set<Path> entries() {
         return entries;
     }
@@ -208,7 +205,7 @@ final class ClassPath {
         return edition;
     }
 
-    /** Where resources are. */
+    /// Where resources are.
     Set<Path> directories() {
         return directories;
     }
@@ -225,7 +222,7 @@ final class ClassPath {
         return classFiles;
     }
 
-    /** All files with code. */
+    /// All files with code.
     List<Path> files() {
         return ImmutableList.copyOf(Iterables.concat(sources.keySet(), classFiles.values(), jars));
     }

@@ -37,11 +37,9 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
-/**
- * Compiles the sources of a program, in memory. It takes all of them, since reflection and serialization may need any.
- * Files with errors are left out as long as the main one can do without them: they may be tests, or another version of
- * the program.
- */
+/// Compiles the sources of a program, in memory. It takes all of them, since reflection and serialization may need any.
+/// Files with errors are left out as long as the main one can do without them: they may be tests, or another version of
+/// the program.
 final class Compilation {
 
     private static final int ERRORS_MAX = 3;
@@ -51,17 +49,15 @@ final class Compilation {
     private final Path folder;
     private final List<Diagnostic<? extends JavaFileObject>> errors = new ArrayList<>();
 
-    /** The compiled classes, by their binary names, in the order in which the compiler has written them. */
+    /// The compiled classes, by their binary names, in the order in which the compiler has written them.
     private final Map<String, ByteArrayOutputStream> classes = new LinkedHashMap<>();
 
     private final List<String> classesOfMain = new ArrayList<>();
 
-    /**
-     * Compiles.
-     *
-     * @param folder from which messages name files
-     * @throws NotStartedException if the main source has errors, or needs a file that has
-     */
+    /// Compiles.
+    ///
+    /// @param folder from which messages name files
+    /// @throws NotStartedException if the main source has errors, or needs a file that has
     Compilation(ClassPath program, Path folder) throws IOException {
         this.program = program;
         this.folder = folder;
@@ -79,7 +75,7 @@ final class Compilation {
         }
     }
 
-    /** The class files by their paths. */
+    /// The class files by their paths.
     Map<String, byte[]> classFiles() {
         Map<String, byte[]> files = new TreeMap<>();
         classes.forEach((name, bytes) -> files.put(name.replace('.', '/') + ".class", bytes.toByteArray()));
@@ -115,7 +111,7 @@ final class Compilation {
         }
     }
 
-    /** Texts are joined by plain code, with which a node starts faster. */
+    /// Texts are joined by plain code, with which a node starts faster.
     private List<String> options() {
         List<String> options =
                 Lists.newArrayList("-proc:none", "-nowarn", "-XDstringConcat=inline", "-Xmaxerrs", "10000");
@@ -146,9 +142,8 @@ final class Compilation {
         }
     }
 
-    /**
-     * Shows the first errors of the files that the main one may use; later ones may only follow from leaving those out.
-     */
+    /// Shows the first errors of the files that the main one may use; later ones may only follow from leaving those
+    /// out.
     NotStartedException failure(Optional<JavaSourceFile> main) {
         List<JavaSourceFile> used =
                 main.map(Lists::newArrayList).orElseGet(() -> Lists.newArrayList(program.sources()));
@@ -193,7 +188,7 @@ final class Compilation {
                 + error.getMessage(Locale.ROOT).replaceAll("\\s*\\R\\s*", ", ").replaceAll("\\s+", " ");
     }
 
-    /** Keeps the class files, and hides those that lie beside a source. */
+    /// Keeps the class files, and hides those that lie beside a source.
     private final class InMemory extends ForwardingJavaFileManager<JavaFileManager> {
 
         private final Optional<JavaSourceFile> main;

@@ -12,11 +12,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/**
- * Finds the data of a program without running it: the files whose names are made of words in its string literals,
- * arguments or input. So reports and scenarios in the same directory do not count. Digits are left out, since programs
- * compute them.
- */
+/// Finds the data of a program without running it: the files whose names are made of words in its string literals,
+/// arguments or input. So reports and scenarios in the same directory do not count. Digits are left out, since programs
+/// compute them.
 final class DataFiles {
 
     private static final int DEPTH_MAX = 6;
@@ -40,7 +38,7 @@ final class DataFiles {
         }
     }
 
-    /** Adds all files in the directories that the class path names, except those in which the user works. */
+    /// Adds all files in the directories that the class path names, except those in which the user works.
     void addResources(ClassPath program, Path folder, Path cwd) {
         words.add("properties"); // a ResourceBundle is named without it
         for (Path directory : program.directories()) {
@@ -61,7 +59,7 @@ final class DataFiles {
         }
     }
 
-    /** Adds a working directory, with the texts that a node gets there. */
+    /// Adds a working directory, with the texts that a node gets there.
     void addNode(Path cwd, Iterable<String> texts) {
         directories.add(cwd);
         for (String text : texts) {
@@ -88,7 +86,7 @@ final class DataFiles {
         return files;
     }
 
-    /** A program that lists directories may read files of which it names only the directory. */
+    /// A program that lists directories may read files of which it names only the directory.
     private void search(Path directory, int depth) {
         for (File entry : ClassPath.list(directory)) {
             boolean isNamed = words.containsAll(WORDS.splitToList(entry.getName()));

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Starts Java programs, each node in a JVM of its own, from the JDK on which dsim runs. */
+/// Starts Java programs, each node in a JVM of its own, from the JDK on which dsim runs.
 public final class JavaLauncher implements Launcher {
 
     @Override
@@ -69,7 +69,7 @@ public final class JavaLauncher implements Launcher {
         return Path.of(node.config().folder()).toRealPath();
     }
 
-    /** A source without a package is started in its directory, unless that is the one of a Maven or Gradle project. */
+    /// A source without a package is started in its directory, unless that is the one of a Maven or Gradle project.
     @Override
     public Path cwd(ProgramNode node) throws IOException {
         if (node.givenCwd().isPresent()) {

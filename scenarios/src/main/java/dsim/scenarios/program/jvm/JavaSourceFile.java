@@ -15,10 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.SimpleJavaFileObject;
 
-/**
- * A source file in UTF-8, in UTF-16 with a byte order mark, or else in Windows-1252, which stored runs need. Up to
- * edition 3, its text is UTF-8, or else ISO 8859-1.
- */
+/// A source file in UTF-8, in UTF-16 with a byte order mark, or else in Windows-1252, which stored runs need. Up to
+/// edition 3, its text is UTF-8, or else ISO 8859-1.
 final class JavaSourceFile extends SimpleJavaFileObject {
 
     private static final Pattern COMMENT = Pattern.compile("//.*|(?s)/\\*.*?\\*/");
@@ -58,13 +56,13 @@ final class JavaSourceFile extends SimpleJavaFileObject {
         return text;
     }
 
-    /** The directory of its package, such as {@code com/example}; empty without one. */
+    /// The directory of its package, such as `com/example`; empty without one.
     String packagePath() {
         Matcher found = PACKAGE.matcher(COMMENT.matcher(text).replaceAll(" "));
         return found.find() ? found.group(1).replace('.', '/') : "";
     }
 
-    /** The directory from which its package leads to it; its own if the names do not match. */
+    /// The directory from which its package leads to it; its own if the names do not match.
     Path root() {
         Path directory = requireNonNull(file.getParent());
         Path names = Path.of(packagePath());
@@ -73,7 +71,7 @@ final class JavaSourceFile extends SimpleJavaFileObject {
                 : directory.resolve("../".repeat(names.getNameCount())).normalize();
     }
 
-    /** Whether it names a type that another file seems to declare. */
+    /// Whether it names a type that another file seems to declare.
     boolean mayUse(JavaSourceFile other) {
         return DECLARATION
                 .matcher(other.text)

@@ -28,14 +28,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The JVM of one node, at the other end of two pipes. The JVM's own output goes to a log. */
+/// The JVM of one node, at the other end of two pipes. The JVM's own output goes to a log.
 final class JvmProcess implements NodeProcess {
 
-    /** Gives the pipes the descriptors 3 and 4, limits a file to 1 GiB, and leaves Ctrl-C to dsim. */
+    /// Gives the pipes the descriptors 3 and 4, limits a file to 1 GiB, and leaves Ctrl-C to dsim.
     private static final String WRAPPER =
             "trap '' INT; ulimit -f 2097152 2>/dev/null; exec \"$@\" 3<&0 4>&1 </dev/null >&2";
 
-    /** Other variables would be inputs that no record holds. */
+    /// Other variables would be inputs that no record holds.
     private static final ImmutableSet<String> INHERITED = ImmutableSet.of("PATH", "HOME", "USER");
 
     private static final Duration DUMP_LIMIT = Duration.ofSeconds(10);
@@ -43,13 +43,13 @@ final class JvmProcess implements NodeProcess {
     private static final Pattern INITIALIZER =
             Pattern.compile("waiting on the Class initialization monitor for (\\S+)");
 
-    /** A dump of the threads ends with the state of the heap. With a full one, the collector takes all the time. */
+    /// A dump of the threads ends with the state of the heap. With a full one, the collector takes all the time.
     private static final Pattern FULL_HEAP = Pattern.compile(
             "OutOfMemoryError|eden +space \\d+K, +(9\\d|100)% used(?s:.*)the +space \\d+K, +(99|100)% used");
 
     private static final Pattern END_OF_DUMP = Pattern.compile("the +space .* used");
 
-    /** A pipe has no timeout, so this ends a process that is late. */
+    /// A pipe has no timeout, so this ends a process that is late.
     private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(
             new ThreadFactoryBuilder().setDaemon(true).build());
 
@@ -60,7 +60,7 @@ final class JvmProcess implements NodeProcess {
     private final Process process;
     private final Future<?> timer;
 
-    /** The limit of the read or write in progress. */
+    /// The limit of the read or write in progress.
     private volatile Optional<ProcessorLimit> pending = Optional.empty();
 
     private volatile boolean isLate;
@@ -143,7 +143,7 @@ final class JvmProcess implements NodeProcess {
         }
     }
 
-    /** On the signal QUIT, a JVM prints the stacks of its threads. */
+    /// On the signal QUIT, a JVM prints the stacks of its threads.
     private synchronized void dumpAndKill() {
         long end = System.nanoTime() + DUMP_LIMIT.toNanos();
         try {
@@ -179,7 +179,7 @@ final class JvmProcess implements NodeProcess {
         }
     }
 
-    /** A thread that needs a class really blocks while another one initializes it. That is no fault of the program. */
+    /// A thread that needs a class really blocks while another one initializes it. That is no fault of the program.
     @Override
     public Optional<String> terminate() {
         dumpAndKill();
@@ -211,7 +211,7 @@ final class JvmProcess implements NodeProcess {
         return "the JVM of " + node + " (" + program.main() + ")";
     }
 
-    /** Always waits for the end, so that no process writes to a directory that is being removed. */
+    /// Always waits for the end, so that no process writes to a directory that is being removed.
     @Override
     public void kill(boolean awaitsEnd) {
         timer.cancel(false);

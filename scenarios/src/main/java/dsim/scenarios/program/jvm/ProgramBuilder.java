@@ -26,24 +26,20 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/**
- * Compiles a program, unless the cache has the result for these files.
- *
- * <p>The class path begins with the compiled sources. Next comes the root folder of the main file's package, and then
- * the entries of {@code -cp} in their order.
- */
+/// Compiles a program, unless the cache has the result for these files.
+///
+/// The class path begins with the compiled sources. Next comes the root folder of the main file's package, and then the
+/// entries of `-cp` in their order.
 record ProgramBuilder(Cache cache, Jdk jdk, ClassPath program, Path folder) {
 
     private static final String CLASSES = "classes";
 
-    /** Has the main class in its first line, and then the program's own classes. */
+    /// Has the main class in its first line, and then the program's own classes.
     private static final String INDEX = "classes.txt";
 
-    /**
-     * Builds the program.
-     *
-     * @throws NotStartedException if it does not compile, or has no main method
-     */
+    /// Builds the program.
+    ///
+    /// @throws NotStartedException if it does not compile, or has no main method
     BuiltProgram build() throws IOException {
         JavaCommand command = program.command();
         String key = CacheKeys.of(
@@ -81,7 +77,7 @@ record ProgramBuilder(Cache cache, Jdk jdk, ClassPath program, Path folder) {
         }
     }
 
-    /** If the main class is in a jar, the classes in jars that share up to two names of its package count too. */
+    /// If the main class is in a jar, the classes in jars that share up to two names of its package count too.
     private Set<String> ownClasses(String main, Set<String> files) throws IOException {
         Set<String> own =
                 files.stream().map(BuiltProgram::outermostClass).collect(Collectors.toCollection(TreeSet::new));

@@ -16,10 +16,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 
-/**
- * A directory of the cache in which nodes look up the classes that they define. It gets a class when a node has missed
- * it.
- */
+/// A directory of the cache in which nodes look up the classes that they define. It gets a class when a node has missed
+/// it.
 final class RewrittenClasses implements AutoCloseable {
 
     private final Path directory;
@@ -28,7 +26,7 @@ final class RewrittenClasses implements AutoCloseable {
     private final Edition edition;
     private @Nullable ProgramRewriter rewriter;
 
-    /** The name of the directory has to follow from the class path, the test and the edition. */
+    /// The name of the directory has to follow from the class path, the test and the edition.
     RewrittenClasses(Path directory, Iterable<Path> classPath, Predicate<String> isOwn, Edition edition)
             throws IOException {
         this.directory = directory;
@@ -41,12 +39,10 @@ final class RewrittenClasses implements AutoCloseable {
         return directory;
     }
 
-    /**
-     * Rewrites a class, and stores it as a {@link StoredClass}.
-     *
-     * @return false if the bytes are no class file
-     * @throws ProgramException if the class cannot run in the simulator
-     */
+    /// Rewrites a class, and stores it as a [StoredClass].
+    ///
+    /// @return false if the bytes are no class file
+    /// @throws ProgramException if the class cannot run in the simulator
     boolean add(byte[] original) throws IOException {
         String name;
         try {

@@ -24,15 +24,13 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/**
- * The class path up to edition 3: a jar with the program's classes, copies of its jars, all rewritten, and then its
- * directories.
- */
+/// The class path up to edition 3: a jar with the program's classes, copies of its jars, all rewritten, and then its
+/// directories.
 final class RewrittenJars {
 
     private static final String JAR = Refusals.REWRITTEN_JAR;
 
-    /** A signature would not fit the rewritten classes. */
+    /// A signature would not fit the rewritten classes.
     private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]*\\.(SF|RSA|DSA|EC)|META-INF/INDEX.LIST");
 
     private RewrittenJars() {}

@@ -12,19 +12,17 @@ import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The classes in jars that {@code switches} names. They count as the program's own. */
+/// The classes in jars that `switches` names. They count as the program's own.
 final class SwitchedLibraries {
 
     private static final int JARS_MAX = 8;
 
     private SwitchedLibraries() {}
 
-    /**
-     * The program with further classes of its own.
-     *
-     * @param names each is a package with those below it, a class, or the file name of a jar
-     * @throws NotStartedException if a name fits no class
-     */
+    /// The program with further classes of its own.
+    ///
+    /// @param names each is a package with those below it, a class, or the file name of a jar
+    /// @throws NotStartedException if a name fits no class
     static BuiltProgram add(BuiltProgram program, List<String> names) throws IOException {
         if (names.isEmpty()) {
             return program;
@@ -58,10 +56,7 @@ final class SwitchedLibraries {
         return (type + ".").startsWith(name + ".");
     }
 
-    /**
-     * Says where threads can switch, such as {@code the program's classes and a part of app.jar, not in the JDK,
-     * raft.jar}.
-     */
+    /// Says where threads can switch, such as `the program's classes and a part of app.jar, not in the JDK, raft.jar`.
     static String scope(BuiltProgram program) throws IOException {
         List<String> with = Lists.newArrayList("the program's classes");
         List<String> without = Lists.newArrayList("the JDK");

@@ -4,10 +4,8 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.WatchRule;
 import dsim.sim.socket.Machine;
 
-/**
- * Reports the events with which the checks compare the times that programs print. A scenario without a rule for
- * {@code clock} gets none of these events, and so keeps its digest.
- */
+/// Reports the events with which the checks compare the times that programs print. A scenario without a rule for
+/// `clock` gets none of these events, and so keeps its digest.
 record ClockReports(RunState run, ProgramNode node, Machine machine) {
 
     void readClock() {
@@ -16,7 +14,7 @@ record ClockReports(RunState run, ProgramNode node, Machine machine) {
         }
     }
 
-    /** A time server may answer without a request, and a client may read its answer up to the end of the stream. */
+    /// A time server may answer without a request, and a client may read its answer up to the end of the stream.
     void onConnection(ProgramObservation.ConnectionStep step) {
         if (run.watchesClocks() && node.config().has(WatchRule.Key.CLOCK)) {
             machine.emit(new ProgramObservation.Connection(step));

@@ -5,12 +5,12 @@ import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The temporary directories of programs. */
+/// The temporary directories of programs.
 public final class Directories {
 
     private Directories() {}
 
-    /** Removes one as far as possible, without following links. */
+    /// Removes one as far as possible, without following links.
     public static void remove(Path temporary) {
         try {
             MoreFiles.deleteRecursively(temporary, RecursiveDeleteOption.ALLOW_INSECURE);

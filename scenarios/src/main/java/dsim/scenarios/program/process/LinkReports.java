@@ -20,14 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the nodes that the values of {@code link} and {@code unlink} name, for all processes of a run. A value may be
- * the name, identity, address, port or number of a node.
- *
- * <p>A link counts only while both of its peers are running. A paused node counts as running, but a program that has
- * exited does not. When a program restarts, dsim forgets the links that it had reported. A late {@code unlink} of its
- * earlier port or identity does not remove a link that was reported since.
- */
+/// Finds the nodes that the values of `link` and `unlink` name, for all processes of a run. A value may be the name,
+/// identity, address, port or number of a node.
+///
+/// A link counts only while both of its peers are running. A paused node counts as running, but a program that has
+/// exited does not. When a program restarts, dsim forgets the links that it had reported. A late `unlink` of its
+/// earlier port or identity does not remove a link that was reported since.
 final class LinkReports {
 
     private static final int QUOTED = 60;
@@ -36,19 +34,17 @@ final class LinkReports {
     private final Map<String, String> nodesByIdentity = new HashMap<>();
     private final Map<WatchRule.Key, String> firstIgnored = new EnumMap<>(WatchRule.Key.class);
 
-    /**
-     * The links that each process has reported. A rule for messages repeats them often, but the trace needs each only
-     * once.
-     */
+    /// The links that each process has reported. A rule for messages repeats them often, but the trace needs each only
+    /// once.
     private final SetMultimap<String, String> reported = LinkedHashMultimap.create();
 
-    /** The values of each process that name no node yet: a neighbour may bind its port or print its identity later. */
+    /// The values of each process that name no node yet: a neighbour may bind its port or print its identity later.
     private final SetMultimap<String, String> unknown = LinkedHashMultimap.create();
 
-    /** The pairs of nodes whose latest processes have a link. */
+    /// The pairs of nodes whose latest processes have a link.
     private final Set<Set<String>> current = new HashSet<>();
 
-    /** The identities that the latest process of each node has printed. */
+    /// The identities that the latest process of each node has printed.
     private final SetMultimap<String, String> identities = LinkedHashMultimap.create();
 
     LinkReports(List<ProgramNode> programs) {
@@ -67,10 +63,8 @@ final class LinkReports {
         identities.put(node.name(), Identities.normalized(identity));
     }
 
-    /**
-     * The neighbours that a value lists. Several words stay together if they may be an identity that a node prints
-     * later.
-     */
+    /// The neighbours that a value lists. Several words stay together if they may be an identity that a node prints
+    /// later.
     List<String> neighbours(ProgramNode node, Host host, String value) {
         if (!node.config().edition().has(Behaviour.LISTS_OF_LINKS)
                 || find(node, host, value).isPresent()) {
@@ -102,10 +96,7 @@ final class LinkReports {
         }
     }
 
-    /**
-     * Reports an {@code unlink}, after which both ends may report the link anew. Returns whether the value was
-     * understood.
-     */
+    /// Reports an `unlink`, after which both ends may report the link anew. Returns whether the value was understood.
     boolean unlink(ProgramNode node, Machine machine, String value) {
         boolean wasUnknown = unknown.remove(node.name(), value);
         Optional<String> other = find(node, machine.host(), value);
@@ -123,7 +114,7 @@ final class LinkReports {
         return wasUnknown || other.isPresent();
     }
 
-    /** Whether a value names a node by an identity or a port that the node had only before its restart. */
+    /// Whether a value names a node by an identity or a port that the node had only before its restart.
     private boolean namesEarlierProcess(Host host, String value, String node) {
         String identity = Identities.normalized(value);
         if (nodesByIdentity.containsKey(identity)) {
@@ -142,27 +133,25 @@ final class LinkReports {
                         .removeIf(value -> find(node, host, value).equals(Optional.of(neighbour))));
     }
 
-    /** Reports the links whose other end has become known, and returns the first value that still names no node. */
+    /// Reports the links whose other end has become known, and returns the first value that still names no node.
     Optional<String> onEndOfRun(ProgramNode node, Machine machine) {
         unknown.removeAll(node.name()).forEach(value -> link(node, machine, value));
         return unknown.get(node.name()).stream().findFirst();
     }
 
-    /**
-     * Words the warning about a value. A wrong pattern spoils all values, so all nodes share one warning that quotes
-     * the first.
-     */
+    /// Words the warning about a value. A wrong pattern spoils all values, so all nodes share one warning that quotes
+    /// the first.
     String warning(WatchRule.Key key, String value) {
         return "values that are not the name, id, address or port of one node were ignored. The first was '" + key
                 + ": " + Ascii.truncate(firstIgnored.computeIfAbsent(key, _ -> value), QUOTED, "...") + "'";
     }
 
-    /** Whether a value is just the name or the identity of a node. */
+    /// Whether a value is just the name or the identity of a node.
     boolean isNameOrIdentity(Host host, String value) {
         return host.isNode(value) || nodesByIdentity.containsKey(Identities.normalized(value));
     }
 
-    /** The node whose address or port a value is. */
+    /// The node whose address or port a value is.
     static Optional<String> byAddress(Host host, String value) {
         List<String> words = NeighbourList.words(value);
         return words.isEmpty() ? Optional.empty() : byAddress(host, words);
@@ -179,7 +168,7 @@ final class LinkReports {
                 .or(() -> byItemWithDegree(reporter, host, value));
     }
 
-    /** If p1 itself prints {@code p1: 2}, the number may well be its neighbour, so that item is not read. */
+    /// If p1 itself prints `p1: 2`, the number may well be its neighbour, so that item is not read.
     private static Optional<String> byItemWithDegree(ProgramNode reporter, Host host, String item) {
         if (!reporter.config().edition().has(Behaviour.LISTS_OF_LINKS)) {
             return Optional.empty();
@@ -189,7 +178,7 @@ final class LinkReports {
                 .filter(node -> !node.equals(reporter.name()));
     }
 
-    /** Reads a host, a port, or both. Java prints a host twice, by name and by address. */
+    /// Reads a host, a port, or both. Java prints a host twice, by name and by address.
     private static Optional<String> byAddress(Host host, List<String> words) {
         Integer port = portIn(words);
         List<Optional<String>> ips = words.subList(0, words.size() - (port == null ? 0 : 1)).stream()
@@ -207,7 +196,7 @@ final class LinkReports {
         return words.isEmpty() ? null : Ints.tryParse(words.getLast());
     }
 
-    /** Without a rule for {@code id}, the number in a node's name is its identity within its group. */
+    /// Without a rule for `id`, the number in a node's name is its identity within its group.
     private Optional<String> byNumber(ProgramNode reporter, String number) {
         return programs.stream()
                 .filter(node ->

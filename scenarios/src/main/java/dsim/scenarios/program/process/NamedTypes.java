@@ -17,15 +17,13 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The types of messages that a scenario refers to. The scenario may have been written for a release that guessed other
- * types, so a better guess must not replace them.
- *
- * @param inFaults the types of the single messages that faults name
- * @param inMetrics the parts of metrics, such as {@code Vote} in {@code messages.by-type.Vote}
- * @param inRules the patterns after {@code sends} and {@code receives}
- * @param inCheckers the words that stand in quotes in a checker's file, as in {@code m.type == "Vote"}
- */
+/// The types of messages that a scenario refers to. The scenario may have been written for a release that guessed other
+/// types, so a better guess must not replace them.
+///
+/// @param inFaults the types of the single messages that faults name
+/// @param inMetrics the parts of metrics, such as `Vote` in `messages.by-type.Vote`
+/// @param inRules the patterns after `sends` and `receives`
+/// @param inCheckers the words that stand in quotes in a checker's file, as in `m.type == "Vote"`
 record NamedTypes(
         ImmutableSet<String> inFaults,
         ImmutableSet<String> inMetrics,
@@ -71,7 +69,7 @@ record NamedTypes(
         return spellsOut(type) || inRules.stream().anyMatch(pattern -> pattern.matchesWord(type));
     }
 
-    /** Whether the scenario names a type by its letters. A general pattern such as {@code .*} does not count. */
+    /// Whether the scenario names a type by its letters. A general pattern such as `.*` does not count.
     boolean spellsOut(String type) {
         return inFaults.contains(type)
                 || inMetrics.contains(type)

@@ -12,30 +12,24 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/**
- * Splits a printed list of neighbours, such as {@code [('127.0.0.1', 6001), ('127.0.0.1', 6002)]}, into a value for
- * each.
- *
- * <p>dsim also reads {@code p1 and p2}, {@code (6001, 6002)}, and neighbours with their degrees, as in {@code {6001:
- * 2}}, {@code {'p1': 2}} or {@code [(6001, 2)]}. It does not guess what {@code (2, 3)}, {@code {2: 3}} or {@code p2
- * (3)} means, because a small number may be a node or a degree.
- */
+/// Splits a printed list of neighbours, such as `[('127.0.0.1', 6001), ('127.0.0.1', 6002)]`, into a value for each.
+///
+/// dsim also reads `p1 and p2`, `(6001, 6002)`, and neighbours with their degrees, as in `{6001: 2}`, `{'p1': 2}` or
+/// `[(6001, 2)]`. It does not guess what `(2, 3)`, `{2: 3}` or `p2 (3)` means, because a small number may be a node or
+/// a degree.
 final class NeighbourList {
 
-    /** A host or a port, in a value such as {@code localhost/127.0.0.1:6001} or {@code ('127.0.0.1', 6001)}. */
+    /// A host or a port, in a value such as `localhost/127.0.0.1:6001` or `('127.0.0.1', 6001)`.
     private static final Pattern WORD = Pattern.compile("\\w(?:[\\w.-]*\\w)?");
 
-    /** A collection that Python prints with its type, such as {@code dict_keys([6001, 6002])}. */
+    /// A collection that Python prints with its type, such as `dict_keys([6001, 6002])`.
     private static final Pattern WRAPPED = Pattern.compile("^\\w+\\(([\\[{].*[\\]}])\\)$");
 
-    /**
-     * An entry of a dictionary, such as {@code 6001: 2}, {@code 'p1': 2} or {@code 6001=2}, or a tuple such as
-     * {@code (6001, 2)}.
-     */
+    /// An entry of a dictionary, such as `6001: 2`, `'p1': 2` or `6001=2`, or a tuple such as `(6001, 2)`.
     private static final Pattern WITH_DEGREE =
             Pattern.compile("['\"]?[\\w-]+['\"]?(: |=)\\d{1,3}|\\(\\d+, ?\\d{1,3}\\)");
 
-    /** A dictionary of collections, such as {@code {6002: {6003: 1}}}, which may list the neighbours of other nodes. */
+    /// A dictionary of collections, such as `{6002: {6003: 1}}`, which may list the neighbours of other nodes.
     private static final Pattern TABLE = Pattern.compile("\\{[^{]*[:=] ?[\\[{]");
 
     private static final Pattern TUPLE = Pattern.compile("\\([^()\\[\\]]*\\)");
@@ -48,11 +42,9 @@ final class NeighbourList {
         return all(WORD, value);
     }
 
-    /**
-     * Returns the addresses in a value, or else its items. Text around an address, such as a degree, is ignored. A
-     * tuple with small numbers stays one item, because these numbers need not be nodes. So do the tuples in a list,
-     * which may be the edges of a graph.
-     */
+    /// Returns the addresses in a value, or else its items. Text around an address, such as a degree, is ignored. A
+    /// tuple with small numbers stays one item, because these numbers need not be nodes. So do the tuples in a list,
+    /// which may be the edges of a graph.
     static List<String> split(String printed, Predicate<String> isHost) {
         String value = WRAPPED.matcher(printed).replaceFirst("$1");
         List<String> words = words(value.replace(" and ", " "));
@@ -83,10 +75,7 @@ final class NeighbourList {
         return mixesPortsWithOthers || mayHaveDegrees ? List.of(value) : items;
     }
 
-    /**
-     * In {@code p2 (3)}, the parentheses contain a remark about the neighbour. In {@code Peer(3)}, they contain the
-     * neighbour.
-     */
+    /// In `p2 (3)`, the parentheses contain a remark about the neighbour. In `Peer(3)`, they contain the neighbour.
     private static boolean mayNameNodeOutsideTuples(String value, Predicate<String> isHost) {
         return words(TUPLE.matcher(value).replaceAll(" ")).stream()
                 .anyMatch(word -> isHost.test(word) || Character.isDigit(word.charAt(word.length() - 1)));
@@ -97,7 +86,7 @@ final class NeighbourList {
         return number != null && number < PORTS.lowerEndpoint();
     }
 
-    /** The port or name in an item that pairs it with a small number. Empty for other items. */
+    /// The port or name in an item that pairs it with a small number. Empty for other items.
     static Optional<String> withoutDegree(String item, Predicate<String> isName) {
         return words(item).stream()
                 .findFirst()
@@ -112,10 +101,8 @@ final class NeighbourList {
         return Ints.tryParse(word) == null ? isHost.test(word) : isPort(word);
     }
 
-    /**
-     * Pairs each host with the next port, unless every port comes before its host, or one host is followed only by
-     * ports.
-     */
+    /// Pairs each host with the next port, unless every port comes before its host, or one host is followed only by
+    /// ports.
     private static List<String> addresses(List<String> words, Predicate<String> isHost) {
         List<String> parts =
                 words.stream().filter(word -> isHostOrPort(word, isHost)).toList();

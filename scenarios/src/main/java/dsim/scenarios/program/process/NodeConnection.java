@@ -2,7 +2,6 @@ package dsim.scenarios.program.process;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
-import dsim.scenarios.program.StalledException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -12,15 +11,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** The connection to the process of one node: lines of words. See {@code channel.py}. */
+/// The connection to the process of one node: lines of words. See `channel.py`.
 public final class NodeConnection implements AutoCloseable {
 
     private static final int LINE_BYTES_MAX = 9 << 20;
 
-    /**
-     * After this many requests, the time limit of a step starts again. A process with an empty cache makes one for each
-     * class that it loads.
-     */
+    /// After this many requests, the time limit of a step starts again. A process with an empty cache makes one for
+    /// each class that it loads.
     private static final int FREE_REQUESTS = 20_000;
 
     private static final Splitter WORDS = Splitter.on(' ');
@@ -40,7 +37,7 @@ public final class NodeConnection implements AutoCloseable {
         this.stepLimit = new ProcessorLimit(stepLimit, time::used);
     }
 
-    /** A text as one word. */
+    /// A text as one word.
     public static String encode(String text) {
         return HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -53,7 +50,7 @@ public final class NodeConnection implements AutoCloseable {
         return process;
     }
 
-    /** Queues a line until the next {@link #receive}. */
+    /// Queues a line until the next [#receive].
     public void send(Object... words) {
         Joiner.on(' ').appendTo(unsent, words).append('\n');
     }
@@ -62,12 +59,10 @@ public final class NodeConnection implements AutoCloseable {
         stepLimit.restart();
     }
 
-    /**
-     * The words of the next line.
-     *
-     * @throws SocketTimeoutException if the step takes too much processor time, or the process is stalled
-     * @throws IOException if the process has ended
-     */
+    /// The words of the next line.
+    ///
+    /// @throws SocketTimeoutException if the step takes too much processor time, or the process is stalled
+    /// @throws IOException if the process has ended
     public List<String> receive() throws IOException {
         while (true) {
             List<String> words = receiveLine();
@@ -93,7 +88,7 @@ public final class NodeConnection implements AutoCloseable {
         return WORDS.splitToList(line);
     }
 
-    /** Sends the queued lines. */
+    /// Sends the queued lines.
     public void flush() throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(unsent.toString().getBytes(StandardCharsets.US_ASCII));
         unsent.setLength(0);
@@ -119,15 +114,13 @@ public final class NodeConnection implements AutoCloseable {
         return stepLimit;
     }
 
-    /**
-     * After a timeout, throws a {@link StalledException} with this name unless the process has used up its processor
-     * time.
-     */
+    /// After a timeout, throws a [dsim.scenarios.program.StalledException] with this name unless the process has used
+    /// up its processor time.
     public void requireNotStalled(String name) {
         stepLimit.requireNotStalled(name);
     }
 
-    /** Lets {@link #close} wait until the kernel has released the locks of the process. */
+    /// Lets [#close] wait until the kernel has released the locks of the process.
     void awaitEndAtClose() {
         hasLocks = true;
     }

@@ -6,14 +6,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Finds the files that programs would share on one machine, but of which each node has a private copy. */
+/// Finds the files that programs would share on one machine, but of which each node has a private copy.
 final class PrivateFiles {
 
     private static final int PATHS_MAX = 10_000;
 
     private record Copy(ProgramNode writer, File real) {}
 
-    /** For each absolute path that programs have changed, the copies by the names of their nodes. */
+    /// For each absolute path that programs have changed, the copies by the names of their nodes.
     private final Map<String, Map<String, Copy>> copies = new HashMap<>();
 
     void onChange(ProgramNode node, String path, String realPath) {
@@ -23,7 +23,7 @@ final class PrivateFiles {
         }
     }
 
-    /** Whether another node has written a file at this path, on a disk that the reader cannot see. */
+    /// Whether another node has written a file at this path, on a disk that the reader cannot see.
     boolean isHiddenFrom(ProgramNode reader, String path) {
         Map<String, Copy> written = copies.get(path);
         return written != null

@@ -33,10 +33,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The programs of one run, as the rest of dsim sees them. */
+/// The programs of one run, as the rest of dsim sees them.
 public final class ProcessPrograms implements Programs {
 
-    /** The entry in {@code META-INF/services}. */
+    /// The entry in `META-INF/services`.
     public static final class Provider implements Programs.Provider {
 
         @Override
@@ -50,7 +50,7 @@ public final class ProcessPrograms implements Programs {
     private final RunState run;
     private final Set<String> readByCheckers = new HashSet<>();
 
-    /** Any node's sockets lead to what all nodes share. */
+    /// Any node's sockets lead to what all nodes share.
     private Optional<Host> host = Optional.empty();
 
     ProcessPrograms(Scenario scenario, RunState.Opener opener) {

@@ -8,22 +8,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A limit of processor time. Unlike a timeout, it allows a program the same work on a busy machine as on an idle one.
- *
- * <p>A process that gets no processor would never reach the limit. So it is <i>stalled</i> if it neither answers nor
- * computes for as long as the limit, and for at least 30 s.
- *
- * <p>Ask as often as you like, and at least once per {@link #INTERVAL}. The time is read only once in each interval,
- * and counts from the first reading, so short work costs no reading at all. Thread safe.
- */
+/// A limit of processor time. Unlike a timeout, it allows a program the same work on a busy machine as on an idle one.
+///
+/// A process that gets no processor would never reach the limit. So it is _stalled_ if it neither answers nor computes
+/// for as long as the limit, and for at least 30 s.
+///
+/// Ask as often as you like, and at least once per [#INTERVAL]. The time is read only once in each interval, and counts
+/// from the first reading, so short work costs no reading at all. Thread safe.
 public final class ProcessorLimit {
 
     public static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration PATIENCE_MIN = Duration.ofSeconds(30);
 
-    /** Less time than this is no sign of work, since an idle JVM uses a little too. */
+    /// Less time than this is no sign of work, since an idle JVM uses a little too.
     private static final Duration PROGRESS_MIN = Duration.ofMillis(200);
 
     private final Duration limit;
@@ -36,14 +34,12 @@ public final class ProcessorLimit {
     private Duration used = Duration.ZERO;
     private Duration usedAtProgress = Duration.ZERO;
 
-    /** Grows by one interval with each reading, so the time in which dsim itself is suspended does not count. */
+    /// Grows by one interval with each reading, so the time in which dsim itself is suspended does not count.
     private Duration quiet = Duration.ZERO;
 
-    /**
-     * Starts to count.
-     *
-     * @param time reads the processor time, such as {@link ProcessorTime#used}
-     */
+    /// Starts to count.
+    ///
+    /// @param time reads the processor time, such as [ProcessorTime#used]
     public ProcessorLimit(Duration limit, Supplier<Duration> time) {
         this(limit, time, Ticker.systemTicker());
     }
@@ -56,11 +52,9 @@ public final class ProcessorLimit {
         this.readAtNanos = clock.read();
     }
 
-    /**
-     * Waits for the end of a process. Returns false if it has exceeded the limit before.
-     *
-     * @throws StalledException if it is stalled; the message calls it by the given name
-     */
+    /// Waits for the end of a process. Returns false if it has exceeded the limit before.
+    ///
+    /// @throws StalledException if it is stalled; the message calls it by the given name
     public static boolean awaitExit(Process process, Duration limit, String name) throws InterruptedException {
         ProcessorTime time = new ProcessorTime();
         time.add(process.toHandle());
@@ -74,7 +68,7 @@ public final class ProcessorLimit {
         return true;
     }
 
-    /** Allows the whole time again. */
+    /// Allows the whole time again.
     synchronized void restart() {
         readAtNanos = clock.read();
         firstReading = null;
@@ -82,7 +76,7 @@ public final class ProcessorLimit {
         onProgress();
     }
 
-    /** Notes that the process has answered or computed. */
+    /// Notes that the process has answered or computed.
     synchronized void onProgress() {
         usedAtProgress = used;
         quiet = Duration.ZERO;
@@ -109,7 +103,7 @@ public final class ProcessorLimit {
         }
     }
 
-    /** Whether to stop waiting, because the limit is exceeded or the process is stalled. */
+    /// Whether to stop waiting, because the limit is exceeded or the process is stalled.
     public synchronized boolean isOver() {
         return isExceeded() || isStalled();
     }
@@ -118,9 +112,7 @@ public final class ProcessorLimit {
         return quiet.compareTo(patience) >= 0;
     }
 
-    /**
-     * Throws a {@link StalledException} that calls the process by this name, if it was stalled at the latest reading.
-     */
+    /// Throws a [StalledException] that calls the process by this name, if it was stalled at the latest reading.
     synchronized void requireNotStalled(String name) {
         if (isStalled()) {
             throw new StalledException(name, patience);

@@ -12,20 +12,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Adds up the processor time of some processes that dsim has started, and of the processes that they start. Thread
- * safe.
- */
+/// Adds up the processor time of some processes that dsim has started, and of the processes that they start. Thread
+/// safe.
 public final class ProcessorTime {
 
-    /** The latest reading of each process. It still counts when the process has ended. */
+    /// The latest reading of each process. It still counts when the process has ended.
     private final Map<ProcessHandle, Duration> readings = new HashMap<>();
 
     public synchronized void add(ProcessHandle process) {
         readings.putIfAbsent(process, Duration.ZERO);
     }
 
-    /** The time used so far. This reads the system's table of processes, which takes milliseconds. */
+    /// The time used so far. This reads the system's table of processes, which takes milliseconds.
     public synchronized Duration used() {
         ProcessHandle.current()
                 .descendants()
@@ -35,12 +33,12 @@ public final class ProcessorTime {
         return readings.values().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** The time of the processes plus the time of the calling thread, which runs their simulation. */
+    /// The time of the processes plus the time of the calling thread, which runs their simulation.
     public Duration usedWithCurrentThread() {
         return used().plusNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
     }
 
-    /** On macOS, the JDK knows only the time of its own process. */
+    /// On macOS, the JDK knows only the time of its own process.
     private static Duration read(ProcessHandle process) {
         return process.info().totalCpuDuration().orElseGet(() -> askPs(process));
     }
@@ -54,7 +52,7 @@ public final class ProcessorTime {
         }
     }
 
-    /** Reads a time of {@code ps}, such as {@code 1:02.50} or {@code 00:01:02}. */
+    /// Reads a time of `ps`, such as `1:02.50` or `00:01:02`.
     static Duration parse(String time) {
         double seconds = 0;
         for (String part : Splitter.on(':').trimResults().split(time.replace(',', '.'))) {

@@ -29,24 +29,20 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The versions of the languages and files on which the runs of a scenario depend, besides its text and seed.
- *
- * <p>The record of a run stores a hash of each source file, and of each data file whose name appears in the program.
- * With these hashes, {@code replay} can tell you which file was edited, and {@code sweep} knows which results it can
- * reuse. If a program reads a file that dsim does not track, the user gets a warning, and {@code sweep} never reuses
- * the result of that run.
- *
- * @param languages the version of each language that the programs and checkers use
- * @param files the SHA-256 of each file, by group and path, such as {@code p: bully.py}
- */
+/// The versions of the languages and files on which the runs of a scenario depend, besides its text and seed.
+///
+/// The record of a run stores a hash of each source file, and of each data file whose name appears in the program. With
+/// these hashes, `replay` can tell you which file was edited, and `sweep` knows which results it can reuse. If a
+/// program reads a file that dsim does not track, the user gets a warning, and `sweep` never reuses the result of that
+/// run.
+///
+/// @param languages the version of each language that the programs and checkers use
+/// @param files the SHA-256 of each file, by group and path, such as `p: bully.py`
 public record ProgramVersion(ImmutableMap<Language, String> languages, ImmutableSortedMap<String, String> files) {
 
-    /**
-     * The present version; empty for a scenario without programs.
-     *
-     * @throws ProgramException if a language is missing, or a file cannot be read
-     */
+    /// The present version; empty for a scenario without programs.
+    ///
+    /// @throws ProgramException if a language is missing, or a file cannot be read
     public static Optional<ProgramVersion> of(Scenario scenario) {
         if (!scenario.hasPrograms()) {
             return Optional.empty();
@@ -62,7 +58,7 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         return Optional.of(new ProgramVersion(ImmutableMap.copyOf(languages), ImmutableSortedMap.copyOf(hashes)));
     }
 
-    /** The files that have a hash, by their keys in {@link #files}. */
+    /// The files that have a hash, by their keys in [#files].
     static SortedMap<String, Path> filesOf(Scenario scenario) {
         List<String> typed = scenario.workload().stream()
                 .map(action -> action.message() instanceof Payload line ? line.text() : "")
@@ -81,7 +77,7 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         return files;
     }
 
-    /** The files that have a hash, and the directories in which programs and checkers run. */
+    /// The files that have a hash, and the directories in which programs and checkers run.
     public static SortedSet<Path> pathsOf(Scenario scenario) throws IOException {
         SortedSet<Path> paths = new TreeSet<>(filesOf(scenario).values());
         for (ProgramNode node : Iterables.concat(groupsAndCheckers(scenario))) {
@@ -102,7 +98,7 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         return all;
     }
 
-    /** The hash of a file; empty if the file has vanished since it was found. */
+    /// The hash of a file; empty if the file has vanished since it was found.
     private static Optional<String> hash(Path file) {
         try {
             return Optional.of(
@@ -124,14 +120,14 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         return fields.put("files", files).buildOrThrow();
     }
 
-    /** The languages with their versions, such as {@code Python 3.11.7 and Java 17.0.15}. */
+    /// The languages with their versions, such as `Python 3.11.7 and Java 17.0.15`.
     public String languagesInWords() {
         return languages.entrySet().stream()
                 .map(each -> each.getKey().title() + " " + each.getValue())
                 .collect(Collectors.joining(" and "));
     }
 
-    /** Parses the output of {@link #json}; empty for anything else. */
+    /// Parses the output of [#json]; empty for anything else.
     public static Optional<ProgramVersion> parse(@Nullable Object json) {
         if (json instanceof Map<?, ?> fields && fields.get("files") instanceof Map<?, ?> files) {
 
@@ -152,7 +148,7 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         return files.keySet().stream().anyMatch(now.files::containsKey);
     }
 
-    /** The differences between this version and the present one, one clause each. */
+    /// The differences between this version and the present one, one clause each.
     public ImmutableList<String> changesIn(ProgramVersion now) {
         ImmutableSet.Builder<String> changes = ImmutableSet.builder();
         MapDifference<String, String> difference = Maps.difference(files, now.files);

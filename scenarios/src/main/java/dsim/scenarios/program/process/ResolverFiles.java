@@ -8,21 +8,19 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.stream.Collectors;
 
-/**
- * The files that a program sees as {@code /etc/hosts} and {@code /etc/resolv.conf}. A library with its own resolver,
- * such as Netty, reads them instead of asking the system. Both runtimes look for them in the directory {@code etc} of
- * the node's disk.
- */
+/// The files that a program sees as `/etc/hosts` and `/etc/resolv.conf`. A library with its own resolver, such as
+/// Netty, reads them instead of asking the system. Both runtimes look for them in the directory `etc` of the node's
+/// disk.
 final class ResolverFiles {
 
-    /** Nothing answers at this address, but without a name server, a resolver would choose a public one. */
+    /// Nothing answers at this address, but without a name server, a resolver would choose a public one.
     private static final String RESOLV_CONF = "nameserver 127.0.0.1\n";
 
     private static final FileTime START_OF_RUN = FileTime.from(Instant.parse("2000-01-01T00:00:00Z"));
 
     private ResolverFiles() {}
 
-    /** Writes both files, unless the disk has them from an earlier start. */
+    /// Writes both files, unless the disk has them from an earlier start.
     static void write(Path disk, Host host) throws IOException {
         Path etc = disk.resolve("etc");
         if (Files.exists(etc)) {

@@ -3,7 +3,7 @@ package dsim.scenarios.program.process;
 import com.google.common.collect.ImmutableList;
 import java.util.ServiceLoader;
 
-/** The launchers that the packages of the languages provide through {@code META-INF/services}. */
+/// The launchers that the packages of the languages provide through `META-INF/services`.
 final class Services {
 
     static final ImmutableList<Launcher> LAUNCHERS = all(Launcher.class);

@@ -18,13 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/**
- * Turns the TCP writes of one process into messages. It joins the parts of one message, and splits or merges as
- * {@code writes} says.
- *
- * <p>Even with {@code writes: whole}, a large or slow write arrives in pieces. This happens if the write exceeds 64 KiB
- * or half of the receive buffer, or if its transfer takes more than 100 ms of virtual time.
- */
+/// Turns the TCP writes of one process into messages. It joins the parts of one message, and splits or merges as
+/// `writes` says.
+///
+/// Even with `writes: whole`, a large or slow write arrives in pieces. This happens if the write exceeds 64 KiB or half
+/// of the receive buffer, or if its transfer takes more than 100 ms of virtual time.
 final class StreamWrites {
 
     private final RunState run;
@@ -34,19 +32,19 @@ final class StreamWrites {
     private final MessageNaming naming;
     private final Traffic traffic;
 
-    /** Whether {@link FrameHeaders} are recognized. */
+    /// Whether [FrameHeaders] are recognized.
     private final boolean knowsFrames;
 
-    /** Whether rules and checkers read the same messages however writes arrive. */
+    /// Whether rules and checkers read the same messages however writes arrive.
     private final boolean keepsMessages;
 
-    /** The writes of this step that are to be merged, by socket. */
+    /// The writes of this step that are to be merged, by socket.
     private final Map<Integer, ByteArrayOutputStream> held = new LinkedHashMap<>();
 
-    /** The merged writes one by one, unless they are the parts of an HTTP message. */
+    /// The merged writes one by one, unless they are the parts of an HTTP message.
     private final ListMultimap<Integer, Payload> merged = ArrayListMultimap.create();
 
-    /** The last write to each socket in this step, if it may be the length of the next write. */
+    /// The last write to each socket in this step, if it may be the length of the next write.
     private final Map<Integer, byte[]> prefixes = new LinkedHashMap<>();
 
     StreamWrites(RunState run, ProgramNode node, Machine machine, MessageNaming naming) {
@@ -113,13 +111,13 @@ final class StreamWrites {
         machine.host().write(socket, payload, payload.bytes());
     }
 
-    /** The number of bytes that the process has written to a socket, but that are not in its send buffer yet. */
+    /// The number of bytes that the process has written to a socket, but that are not in its send buffer yet.
     int heldBytes(int socket) {
         return (held.containsKey(socket) ? held.get(socket).size() : 0)
                 + (prefixes.containsKey(socket) ? prefixes.get(socket).length : 0);
     }
 
-    /** Sends all writes that were held back. */
+    /// Sends all writes that were held back.
     void flush() {
         prefixes.forEach((socket, bytes) -> holdOrSend(socket, bytes, 0));
         prefixes.clear();

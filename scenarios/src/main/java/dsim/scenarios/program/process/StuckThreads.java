@@ -7,24 +7,20 @@ import dsim.scenarios.program.ProgramObservation;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Words what the runtimes of both languages report about threads that cannot go on.
- *
- * <p>If the program could still free deadlocked threads, for example by an interrupt, dsim reports the deadlock only if
- * it lasts until the end of the run.
- *
- * <p>Whenever a check fails, the report shows where threads are still waiting for a lock. There is also a warning if
- * tasks are still queued in a thread pool that has not started any task for one virtual second.
- */
+/// Words what the runtimes of both languages report about threads that cannot go on.
+///
+/// If the program could still free deadlocked threads, for example by an interrupt, dsim reports the deadlock only if
+/// it lasts until the end of the run.
+///
+/// Whenever a check fails, the report shows where threads are still waiting for a lock. There is also a warning if
+/// tasks are still queued in a thread pool that has not started any task for one virtual second.
 final class StuckThreads {
 
     private static final int THREADS_MAX = 6;
 
     private StuckThreads() {}
 
-    /**
-     * A deadlock counts as an uncaught exception. The texts are, for each thread of the cycle, its wait and its place.
-     */
+    /// A deadlock counts as an uncaught exception. The texts are, for each thread of the cycle, its wait and its place.
     static ProgramObservation.Raised deadlock(List<String> texts) {
         List<List<String>> threads = Lists.partition(texts, 2);
         List<String> last = threads.getLast();
@@ -38,7 +34,7 @@ final class StuckThreads {
                 ImmutableList.copyOf(Lists.transform(threads, thread -> thread.get(1) + "  " + thread.get(0))));
     }
 
-    /** The warning about the queued tasks of a pool, whose workers are at these places. */
+    /// The warning about the queued tasks of a pool, whose workers are at these places.
     static String starved(boolean isCommonPool, long tasks, List<String> places) {
         return (tasks == 1 ? "1 task" : tasks + " tasks") + " never got a worker of "
                 + (isCommonPool ? "the common pool, whose size depends on the number of processors" : "a pool")

@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Says in which code a search can find data races. */
+/// Says in which code a search can find data races.
 public final class SwitchScopes {
 
     private SwitchScopes() {}
 
-    /** A sentence for each set of groups whose threads switch alike. */
+    /// A sentence for each set of groups whose threads switch alike.
     public static ImmutableList<String> of(Scenario scenario) {
         Multimap<String, String> groups = LinkedHashMultimap.create();
         Set<String> seen = new HashSet<>();

@@ -25,10 +25,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * The messages of a run that rules or checkers read. A sink must not cause events, so the messages of a node wait here
- * until its program takes them, within the same step.
- */
+/// The messages of a run that rules or checkers read. A sink must not cause events, so the messages of a node wait here
+/// until its program takes them, within the same step.
 final class Traffic implements PacketSink {
 
     private static final ImmutableSet<TraceEvent.Kind> KINDS =
@@ -42,7 +40,7 @@ final class Traffic implements PacketSink {
     private final boolean readsWholePickles;
     private final ListMultimap<Long, Checker.Sent> all = LinkedListMultimap.create();
 
-    /** The writes that end in a payload which was split or merged. Payloads are compared by identity. */
+    /// The writes that end in a payload which was split or merged. Payloads are compared by identity.
     private final Map<Object, List<Payload>> writes = new MapMaker().weakKeys().makeMap();
 
     private final Map<Payload, Supplier<Content>> descriptions =
@@ -89,20 +87,18 @@ final class Traffic implements PacketSink {
         }
     }
 
-    /** Lets rules and checkers read these writes in place of a payload that is going to be sent. */
+    /// Lets rules and checkers read these writes in place of a payload that is going to be sent.
     void readAs(Payload payload, List<Payload> ofProgram) {
         writes.put(payload, ofProgram);
     }
 
-    /**
-     * The writes of the program that end in a payload: none in the first part of a split write, and several after a
-     * merge.
-     */
+    /// The writes of the program that end in a payload: none in the first part of a split write, and several after a
+    /// merge.
     List<Payload> writesEndingIn(Payload payload) {
         return writes.getOrDefault(payload, List.of(payload));
     }
 
-    /** Keeps the text of a payload whose bytes have none, such as a serialized object. */
+    /// Keeps the text of a payload whose bytes have none, such as a serialized object.
     void describe(Payload payload, Supplier<Content> content) {
         descriptions.put(payload, content);
     }
@@ -132,7 +128,7 @@ final class Traffic implements PacketSink {
         return isSent ? sentLast.get() : ByteString.empty();
     }
 
-    /** The text of a message, which its payload has only in a short form. */
+    /// The text of a message, which its payload has only in a short form.
     private Content contentOf(Payload payload) {
         Supplier<Content> description = descriptions.get(payload);
         if (description != null) {
@@ -152,7 +148,7 @@ final class Traffic implements PacketSink {
         return KINDS;
     }
 
-    /** Passes on the messages that a node has sent or received since the last call. */
+    /// Passes on the messages that a node has sent or received since the last call.
     void take(String node, BiConsumer<WatchRule.Source, Message> reader) {
         Deque<Unread> ofNode = unread.get(node);
         while (ofNode != null && !ofNode.isEmpty()) {
@@ -161,7 +157,7 @@ final class Traffic implements PacketSink {
         }
     }
 
-    /** All messages in the order in which they were sent, if they are kept. */
+    /// All messages in the order in which they were sent, if they are kept.
     ImmutableList<Checker.Sent> all() {
         return ImmutableList.copyOf(all.values());
     }

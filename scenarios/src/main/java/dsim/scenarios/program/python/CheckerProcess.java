@@ -28,20 +28,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Calls the function {@code check(run)} of a user's file, in an ordinary Python process. See {@code call_checker.py}.
- */
+/// Calls the function `check(run)` of a user's file, in an ordinary Python process. See `call_checker.py`.
 record CheckerProcess(Checker<?> checker, Path directory, Consumer<String> onRead) {
 
     private static final String SCRIPT = "call_checker.py";
     private static final int SECONDS_MAX = 60;
 
-    /**
-     * Calls the checker, and removes the directory.
-     *
-     * @param disks for each node, its command line, and where its files and its working directory are
-     * @throws ProgramException if it raises another exception than {@code AssertionError}, or does not end
-     */
+    /// Calls the checker, and removes the directory.
+    ///
+    /// @param disks for each node, its command line, and where its files and its working directory are
+    /// @throws ProgramException if it raises another exception than `AssertionError`, or does not end
     Checker.Result call(
             List<Checker.Line> lines, List<Checker.Sent> messages, FaultReport faults, Map<String, Object> disks)
             throws IOException {

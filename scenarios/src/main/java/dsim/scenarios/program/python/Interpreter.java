@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The Python of this process, with its fork servers. They start on demand and serve all runs. Thread safe. */
+/// The Python of this process, with its fork servers. They start on demand and serve all runs. Thread safe.
 public final class Interpreter {
 
     private static final String VARIABLE = "DSIM_PYTHON";
@@ -28,14 +28,14 @@ public final class Interpreter {
     private static final int ANSWER_SECONDS = 20;
     private static final Pattern ANSWER = Pattern.compile("(([0-9]+)\\.([0-9]+)\\.[0-9]+) (True|False) (.+)\\s*");
 
-    /** Python 2 can answer it too. It imports no file, since the working directory may have one of any name. */
+    /// Python 2 can answer it too. It imports no file, since the working directory may have one of any name.
     private static final String QUESTION = "import sys; print('%d.%d.%d %s %s' % (sys.version_info[:3]"
             + " + ('posix' in sys.builtin_module_names, sys.executable)))";
 
     private static final Supplier<Interpreter> INSTALLED = Suppliers.memoize(() -> find(System.getenv()));
     private static final Map<Integer, ForkServer> SERVERS = new HashMap<>();
 
-    /** The runs and commands that still need the servers. */
+    /// The runs and commands that still need the servers.
     private static final Set<Object> USERS = new HashSet<>();
 
     private final String executable;
@@ -46,11 +46,9 @@ public final class Interpreter {
         this.version = version;
     }
 
-    /**
-     * The version, such as {@code 3.11.7}.
-     *
-     * @throws ProgramException if there is no suitable Python
-     */
+    /// The version, such as `3.11.7`.
+    ///
+    /// @throws ProgramException if there is no suitable Python
     public static String version() {
         return INSTALLED.get().version;
     }
@@ -102,7 +100,7 @@ public final class Interpreter {
         return INSTALLED.get().executable;
     }
 
-    /** The server whose children have this hash seed. */
+    /// The server whose children have this hash seed.
     static synchronized ForkServer server(int hashSeed) throws IOException {
         ForkServer server = SERVERS.get(hashSeed);
         if (server == null) {
@@ -112,14 +110,14 @@ public final class Interpreter {
         return server;
     }
 
-    /** A new directory for a run. It {@linkplain #retain retains} the servers until it is released. */
+    /// A new directory for a run. It [retains][#retain] the servers until it is released.
     static synchronized Path newDirectory(int hashSeed) throws IOException {
         Path directory = server(hashSeed).newDirectory();
         retain(directory);
         return directory;
     }
 
-    /** Protects the servers from {@link #shutDown} until {@link #release} is called with the same user. */
+    /// Protects the servers from [#shutDown] until [#release] is called with the same user.
     public static synchronized void retain(Object user) {
         USERS.add(user);
     }
@@ -128,7 +126,7 @@ public final class Interpreter {
         USERS.remove(user);
     }
 
-    /** Ends all servers and waits for them, unless they are retained. Otherwise they end just after this process. */
+    /// Ends all servers and waits for them, unless they are retained. Otherwise they end just after this process.
     public static synchronized void shutDown() {
         if (USERS.isEmpty()) {
             SERVERS.values().forEach(ForkServer::close);
@@ -136,7 +134,7 @@ public final class Interpreter {
         }
     }
 
-    /** The value of a variable that programs inherit from the environment of dsim; empty if it is not set. */
+    /// The value of a variable that programs inherit from the environment of dsim; empty if it is not set.
     static String inherited(String variable) {
         return System.getenv().getOrDefault(variable, "");
     }

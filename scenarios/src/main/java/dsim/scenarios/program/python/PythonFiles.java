@@ -25,12 +25,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Finds the files of a program without running it: its source file, the modules near it that it imports, and the data
- * whose names are made of words in its string literals, arguments or input. So reports and scenarios in the same
- * directory do not count. It enters only directories that the program imports or names, and no installation of Python
- * or of packages.
- */
+/// Finds the files of a program without running it: its source file, the modules near it that it imports, and the data
+/// whose names are made of words in its string literals, arguments or input. So reports and scenarios in the same
+/// directory do not count. It enters only directories that the program imports or names, and no installation of Python
+/// or of packages.
 final class PythonFiles {
 
     private static final int DEPTH_MAX = 6;
@@ -45,19 +43,17 @@ final class PythonFiles {
     private static final Pattern GOES_UP = Pattern.compile("['\"/]\\.\\.|dirname|pardir|parent|path\\.split");
     private static final Pattern LISTS = Pattern.compile("(?:glob|listdir|scandir|iterdir|os\\.walk)\\(");
 
-    /** The files that mark a virtual environment, an environment of conda, or the library of a Python. */
+    /// The files that mark a virtual environment, an environment of conda, or the library of a Python.
     private static final ImmutableList<String> INSTALLATION =
             ImmutableList.of("pyvenv.cfg", "conda-meta", "lib-dynload", "encodings/aliases.py");
 
-    /**
-     * The words in the names of modules, and in the names of other files. Digits are left out, since programs compute
-     * them.
-     */
+    /// The words in the names of modules, and in the names of other files. Digits are left out, since programs compute
+    /// them.
     private final Set<String> moduleWords = new HashSet<>(ImmutableList.of("py", "init"));
 
     private final Set<String> dataWords = new HashSet<>();
 
-    /** The names in import statements, as they are written. */
+    /// The names in import statements, as they are written.
     private final Set<String> imported = new HashSet<>();
 
     private final Set<Path> directories = new LinkedHashSet<>();
@@ -68,7 +64,7 @@ final class PythonFiles {
 
     private PythonFiles() {}
 
-    /** The files of the nodes of one group. */
+    /// The files of the nodes of one group.
     static SortedSet<Path> of(Collection<PythonNode> nodes, List<String> typed) throws IOException {
         PythonFiles search = new PythonFiles();
         for (PythonNode node : nodes) {
@@ -134,7 +130,7 @@ final class PythonFiles {
         }
     }
 
-    /** A program that lists directories may read files of which it names only the directory or the extension. */
+    /// A program that lists directories may read files of which it names only the directory or the extension.
     private boolean isData(List<String> words, int depth) {
         return dataWords.containsAll(words) || (lists && (depth > 0 || dataWords.contains(words.getLast())));
     }
@@ -151,7 +147,7 @@ final class PythonFiles {
         WORDS.split(text).forEach(dataWords::add);
     }
 
-    /** A database of SQLite includes its log. */
+    /// A database of SQLite includes its log.
     private void addData(Path file) {
         Stream.of("", "-wal", "-journal")
                 .map(suffix -> Path.of(file + suffix))
@@ -159,7 +155,7 @@ final class PythonFiles {
                 .forEach(each -> files.add(each));
     }
 
-    /** Another process may remove a file after its directory was listed. */
+    /// Another process may remove a file after its directory was listed.
     private void addFoundSource(Path source) throws IOException {
         try {
             addSource(source);

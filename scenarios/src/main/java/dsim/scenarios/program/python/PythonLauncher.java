@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 
-/** Starts Python programs as children of a fork server, and checkers as ordinary processes. */
+/// Starts Python programs as children of a fork server, and checkers as ordinary processes.
 public final class PythonLauncher implements Launcher, CheckerLauncher {
 
     @Override

@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Where Python finds the program of a node. */
+/// Where Python finds the program of a node.
 record PythonNode(ProgramNode node) {
 
     private static final String PYTHONPATH = "PYTHONPATH";
 
-    /** The command line before the run, when no port is known. */
+    /// The command line before the run, when no port is known.
     PythonCommand command() {
         return PythonCommand.parse(node.commandLine());
     }
 
-    /** The source file. Empty for a module that is installed, or that Python will not find. */
+    /// The source file. Empty for a module that is installed, or that Python will not find.
     Optional<Path> script() throws IOException {
         PythonCommand command = command();
         if (command.module().isEmpty()) {
@@ -41,7 +41,7 @@ record PythonNode(ProgramNode node) {
         return Optional.empty();
     }
 
-    /** The directories in which {@code -m} looks before the library. */
+    /// The directories in which `-m` looks before the library.
     private List<Path> modulePath() throws IOException {
         Path cwd = cwd();
         List<Path> directories = new ArrayList<>();

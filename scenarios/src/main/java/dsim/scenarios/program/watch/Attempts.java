@@ -11,27 +11,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Finds out whether the rejected writes of one client may still take effect, without reading its messages.
- *
- * <p>Any message that the client sends during a write may be an attempt, and each rejection answers one message. So
- * does the result of a later read, but not the result of a later write, whose message may be a batch with both writes.
- * If no message is left, the write has certainly failed. If the client has sent one message several times and nothing
- * else, the remaining copies are certainly attempts. In all other cases dsim cannot know. A write lasts until it is
- * answered, or its {@code op} is used again.
- */
+/// Finds out whether the rejected writes of one client may still take effect, without reading its messages.
+///
+/// Any message that the client sends during a write may be an attempt, and each rejection answers one message. So does
+/// the result of a later read, but not the result of a later write, whose message may be a batch with both writes. If
+/// no message is left, the write has certainly failed. If the client has sent one message several times and nothing
+/// else, the remaining copies are certainly attempts. In all other cases dsim cannot know. A write lasts until it is
+/// answered, or its `op` is used again.
 final class Attempts {
 
     private static final class Write {
         final long id;
 
-        /** The number of the client's messages that were sent before this write, or that have been answered. */
+        /// The number of the client's messages that were sent before this write, or that have been answered.
         long settled;
 
-        /** The last message before the next operation began. */
+        /// The last message before the next operation began.
         Optional<ByteString> request = Optional.empty();
 
-        /** Whether all messages until then were equal, so that they must have carried the write. */
+        /// Whether all messages until then were equal, so that they must have carried the write.
         boolean isRequestKnown = true;
 
         int openRequests;
@@ -47,13 +45,13 @@ final class Attempts {
     private final Consumer<Observation> facts;
     private final Map<String, Write> byOp = new LinkedHashMap<>();
 
-    /** The writes for which a message has been answered since the client last sent one. */
+    /// The writes for which a message has been answered since the client last sent one.
     private final Set<Write> justSettled = new LinkedHashSet<>();
 
     private String latestOp = "";
     private boolean isReading;
 
-    /** The last message since the latest operation began. */
+    /// The last message since the latest operation began.
     private Optional<ByteString> latestMessage = Optional.empty();
 
     private long sent;
@@ -62,7 +60,7 @@ final class Attempts {
         this.facts = facts;
     }
 
-    /** Takes over the writes with an {@code op} from the node's previous process. */
+    /// Takes over the writes with an `op` from the node's previous process.
     void succeed(Attempts earlier) {
         sent = earlier.sent;
         byOp.putAll(earlier.byOp);

@@ -11,7 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects the {@linkplain Gap gaps} of a run. For each node, it keeps only the first gap with the same advice. */
+/// Collects the [gaps][Gap] of a run. For each node, it keeps only the first gap with the same advice.
 public final class Gaps {
 
     private record Sort(String node, Gap.Kind kind, Set<WatchRule.Key> facts, String advice) {}
@@ -27,7 +27,7 @@ public final class Gaps {
         gaps.putIfAbsent(new Sort(gap.node(), gap.kind(), gap.facts(), gap.advice()), gap);
     }
 
-    /** Adds a gap that closes if its node starts again. */
+    /// Adds a gap that closes if its node starts again.
     void addUntilRestart(Gap gap) {
         untilRestart.put(gap.node(), gap);
     }
@@ -40,12 +40,12 @@ public final class Gaps {
         acquired.add(new Lock(node, lock));
     }
 
-    /** Programs often release a lock twice. That is only a gap if the node never reports that it holds the lock. */
+    /// Programs often release a lock twice. That is only a gap if the node never reports that it holds the lock.
     void onRelease(String node, String lock) {
         released.add(new Lock(node, lock));
     }
 
-    /** The gaps of the finished run. */
+    /// The gaps of the finished run.
     public ImmutableList<Gap> all() {
         untilRestart.values().forEach(this::add);
         for (Lock lock : Sets.difference(released, acquired)) {

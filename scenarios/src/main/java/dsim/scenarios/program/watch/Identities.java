@@ -4,18 +4,16 @@ import com.google.common.base.Ascii;
 import dsim.scenarios.program.WatchRule;
 import java.util.regex.Pattern;
 
-/**
- * The identities that programs print for their nodes.
- *
- * <p>{@code LeaderReadings} decides which node an identity means if there is no rule for {@code id}.
- */
+/// The identities that programs print for their nodes.
+///
+/// `LeaderReadings` decides which node an identity means if there is no rule for `id`.
 public final class Identities {
 
     private static final Pattern PUNCTUATION = Pattern.compile("[^a-z0-9]+");
 
     private Identities() {}
 
-    /** Keeps only the words and numbers of an identity, so that {@code (20, 1234567)} equals {@code 20/1234567}. */
+    /// Keeps only the words and numbers of an identity, so that `(20, 1234567)` equals `20/1234567`.
     public static String normalized(String id) {
         String words = PUNCTUATION
                 .matcher(Ascii.toLowerCase(id))

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The rules of {@code watch:} that have matched nothing in a run. */
+/// The rules of `watch:` that have matched nothing in a run.
 public final class IdleRules {
 
     private record Rule(String group, WatchRule rule) {
@@ -33,12 +33,12 @@ public final class IdleRules {
     private final Map<Rule, NearestLines> idle = new LinkedHashMap<>();
     private final Set<WatchRule> matched = new HashSet<>();
 
-    /** Adds the rules of a group, before the run. */
+    /// Adds the rules of a group, before the run.
     public void add(String group, ProgramSettings config) {
         config.watch().forEach(rule -> idle.put(new Rule(group, rule), new NearestLines(rule.pattern(), 1)));
     }
 
-    /** Groups may share a list of rules of which each uses a part, such as readers and writers. */
+    /// Groups may share a list of rules of which each uses a part, such as readers and writers.
     void onMatch(String group, WatchRule rule, ProgramSettings.Edition edition) {
         matched.add(rule);
         idle.keySet()
@@ -50,7 +50,7 @@ public final class IdleRules {
         Optional.ofNullable(idle.get(new Rule(group, rule))).ifPresent(nearest -> nearest.offer(line));
     }
 
-    /** How many of the rules give a kind of fact that no other rule has given. */
+    /// How many of the rules give a kind of fact that no other rule has given.
     public int indispensable() {
         Set<String> given =
                 matched.stream().flatMap(rule -> rule.kinds().stream()).collect(ImmutableSet.toImmutableSet());
@@ -59,18 +59,18 @@ public final class IdleRules {
                 .count();
     }
 
-    /** How many rules get a warning. A rule counts once for each of its groups. */
+    /// How many rules get a warning. A rule counts once for each of its groups.
     public int count() {
         return (int) reported().count();
     }
 
-    /** Many runs lose no link, so a rule for {@code unlink} gets no warning. */
+    /// Many runs lose no link, so a rule for `unlink` gets no warning.
     private Stream<Rule> reported() {
         return idle.keySet().stream()
                 .filter(each -> !each.rule.values().keySet().equals(ImmutableSet.of(WatchRule.Key.UNLINK)));
     }
 
-    /** One warning for each idle rule, which names all groups that share the rule. */
+    /// One warning for each idle rule, which names all groups that share the rule.
     public ImmutableList<String> warnings() {
         Map<WatchRule, List<Rule>> uses =
                 Multimaps.asMap(Multimaps.index(reported().toList(), Rule::rule));

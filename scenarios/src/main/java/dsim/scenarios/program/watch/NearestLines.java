@@ -14,9 +14,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Keeps the lines that are most like a pattern which they do not match, by the share of common pairs of letters (Dice).
- */
+/// Keeps the lines that are most like a pattern which they do not match, by the share of common pairs of letters
+/// (Dice).
 final class NearestLines {
 
     private static final int QUOTED = 100;
@@ -43,7 +42,7 @@ final class NearestLines {
         return pairs;
     }
 
-    /** Considers a line. Among lines that differ only in their numbers, the nearest is kept. */
+    /// Considers a line. Among lines that differ only in their numbers, the nearest is kept.
     void offer(String whole) {
         if (whole.isBlank()) {
             return;
@@ -64,7 +63,7 @@ final class NearestLines {
         other.nearest.forEach(near -> offer(near.line));
     }
 
-    /** The end of an explanation, such as {@code ; nearest: 'Leader: 4'}. */
+    /// The end of an explanation, such as `; nearest: 'Leader: 4'`.
     String clause(String noun) {
         return nearest.isEmpty()
                 ? "; there was no other " + noun

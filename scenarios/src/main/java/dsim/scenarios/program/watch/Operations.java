@@ -19,32 +19,29 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/**
- * Finds the operation to which each {@code end} and {@code fail} of one process belongs. That is the latest operation
- * with the same {@code op}. A failure is not final, because a client that hears "not the leader" usually asks another
- * server.
- *
- * <p>A rule with both {@code begin: put} and {@code end: none} treats a line as a whole write, for example of a store's
- * initial value.
- */
+/// Finds the operation to which each `end` and `fail` of one process belongs. That is the latest operation with the
+/// same `op`. A failure is not final, because a client that hears "not the leader" usually asks another server.
+///
+/// A rule with both `begin: put` and `end: none` treats a line as a whole write, for example of a store's initial
+/// value.
 final class Operations {
 
-    /** How programs print that a key has no value. */
+    /// How programs print that a key has no value.
     private static final ImmutableSet<String> NO_VALUE = ImmutableSet.of("", "none", "None", "null");
 
-    /** So many of the latest writes without an answer are compared with each message. */
+    /// So many of the latest writes without an answer are compared with each message.
     private static final int UNANSWERED_MAX = 100;
 
-    /** An operation, with the values of the rule that began it. */
+    /// An operation, with the values of the rule that began it.
     private static final class Request {
         final Map<WatchRule.Key, String> values;
 
-        /** An operation that is sent again after its failure gets a new id. */
+        /// An operation that is sent again after its failure gets a new id.
         long id;
 
         long firstId;
 
-        /** How often the value was sent, less the rejections. Messages of the same instant count once. */
+        /// How often the value was sent, less the rejections. Messages of the same instant count once.
         int attempts;
 
         long sentAtNanos = -1;
@@ -69,16 +66,16 @@ final class Operations {
     private final Consumer<Observation> facts;
     private final Gaps gaps;
 
-    /** Empty up to edition 6, which {@linkplain #searchForValues searches messages} instead. */
+    /// Empty up to edition 6, which [searches messages][#searchForValues] instead.
     private final Optional<Attempts> attempts;
 
     private final Map<String, Request> latestByOp = new HashMap<>();
     private final Queue<Request> unansweredWrites = EvictingQueue.create(UNANSWERED_MAX);
 
-    /** The values of {@code op} with which an operation began while an earlier operation had no answer. */
+    /// The values of `op` with which an operation began while an earlier operation had no answer.
     private final Set<String> overlapping = new HashSet<>();
 
-    /** The initial values that this process has declared, and that earlier processes of its node have declared. */
+    /// The initial values that this process has declared, and that earlier processes of its node have declared.
     private final Set<Map<WatchRule.Key, String>> declared = new HashSet<>();
 
     private final Set<Map<WatchRule.Key, String>> declaredEarlier = new HashSet<>();
@@ -94,9 +91,7 @@ final class Operations {
         this.gaps = gaps;
     }
 
-    /**
-     * Takes over from the node's previous process. A late answer still finds its operation, if it has an {@code op}.
-     */
+    /// Takes over from the node's previous process. A late answer still finds its operation, if it has an `op`.
     void succeed(Operations earlier) {
         if (followsRetries) {
             count = earlier.count;
@@ -108,7 +103,7 @@ final class Operations {
         }
     }
 
-    /** A restarted store prints its initial value again. As a write, that line would excuse the loss of all data. */
+    /// A restarted store prints its initial value again. As a write, that line would excuse the loss of all data.
     boolean repeatsDeclaration(Map<WatchRule.Key, String> values) {
         return !hasReceived && declaredEarlier.contains(values);
     }
@@ -152,7 +147,7 @@ final class Operations {
         }
     }
 
-    /** A rejection concerns one attempt. An earlier attempt that has timed out may still take effect. */
+    /// A rejection concerns one attempt. An earlier attempt that has timed out may still take effect.
     void fail(String op, String line) {
         Request request = latestByOp.get(op);
         if (request != null && request.isOpen()) {
@@ -171,9 +166,7 @@ final class Operations {
         attempts.ifPresentOrElse(own -> own.onSent(message.data()), () -> searchForValues(message.content(), nowNanos));
     }
 
-    /**
-     * If the client sends the value of a rejected write again, that write may take effect even if no answer follows.
-     */
+    /// If the client sends the value of a rejected write again, that write may take effect even if no answer follows.
     private void searchForValues(String content, long nowNanos) {
         for (Request request : unansweredWrites) {
             if ((request.hasFailed || request.sentAtNanos != nowNanos)

@@ -27,14 +27,11 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The checks {@code {prints: TEXT}} and {@code {never-prints: TEXT}} on the lines that programs print or log.
- *
- * @param nodes whose lines count; empty: any node
- * @param times how many lines have to match at least
- * @param since in an {@code eventually}, a line has to be newer than this event, even if random faults move the
- *     deadline
- */
+/// The checks `{prints: TEXT}` and `{never-prints: TEXT}` on the lines that programs print or log.
+///
+/// @param nodes whose lines count; empty: any node
+/// @param times how many lines have to match at least
+/// @param since in an `eventually`, a line has to be newer than this event, even if random faults move the deadline
 public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes, int times, Trigger since)
         implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition>, CheckKind {
 
@@ -45,14 +42,14 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
     private static final int NEAREST = 3;
 
-    /** The nodes that have to print the line. */
+    /// The nodes that have to print the line.
     public enum Who {
         ANY,
         EACH,
         NONE
     }
 
-    /** The check as the expectations of a scenario hold it. */
+    /// The check as the expectations of a scenario hold it.
     public CheckDefinition<ProgramSettings> definition() {
         String separator = who == Who.EACH ? " and " : " or ";
         String where = nodes.isEmpty()
@@ -114,7 +111,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
         private final ProgramSettings.Edition edition;
         private final LinePattern sought;
 
-        /** A line counts only if it is printed after the latest trigger. */
+        /// A line counts only if it is printed after the latest trigger.
         private final Trigger newerThan;
 
         private final Map<Address, Integer> counts = new HashMap<>();
@@ -193,7 +190,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
             return nearest.computeIfAbsent(counted, _ -> new NearestLines(sought, NEAREST));
         }
 
-        /** A node that has too few lines. Where the lines of all count together, they belong to no node. */
+        /// A node that has too few lines. Where the lines of all count together, they belong to no node.
         private Optional<Address> lacking() {
             return (who == Who.EACH ? nodes.stream() : Stream.of(TraceEvent.noNode()))
                     .filter(node -> count(node) < times)

@@ -28,10 +28,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Reads all uses of {@code --clock}. Each use names nodes, or lists all clocks. Each value is an offset or a
- * {@linkplain TimesOfDay time of day}.
- */
+/// Reads all uses of `--clock`. Each use names nodes, or lists all clocks. Each value is an offset or a
+/// [time of day][TimesOfDay].
 final class ClockInput {
 
     static final String LATENCY = "network.latency";
@@ -45,18 +43,18 @@ final class ClockInput {
     private final List<String> writtenTimes = new ArrayList<>();
     private final Map<String, Edit.Given> uses = new LinkedHashMap<>();
 
-    /** The request has the nodes of a list already, and the parameters of the command line. */
+    /// The request has the nodes of a list already, and the parameters of the command line.
     ClockInput(Request request) {
         this.request = request;
         this.nodes = List.copyOf(request.tree().mappingsIn("nodes").keySet());
     }
 
-    /** Whether a use lists all clocks, instead of naming nodes. */
+    /// Whether a use lists all clocks, instead of naming nodes.
     static boolean isList(Edit.Given given) {
         return !given.value().contains("=");
     }
 
-    /** Whether a value is one duration, and not a range or a list. */
+    /// Whether a value is one duration, and not a range or a list.
     static boolean isDuration(String value) {
         return OFFSET.matcher(value).matches() && !value.contains("..");
     }
@@ -65,17 +63,17 @@ final class ClockInput {
         return Splitter.on(',').trimResults().splitToList(list.value());
     }
 
-    /** The node of a clock that is written as {@code NODE=VALUE}. */
+    /// The node of a clock that is written as `NODE=VALUE`.
     static String nodeOf(String clock) {
         return clock.split("=", 2)[0];
     }
 
-    /** Whether a clock, with or without its node, is given as a time of day. */
+    /// Whether a clock, with or without its node, is given as a time of day.
     static boolean showsTimeOfDay(String clock) {
         return TimesOfDay.isMeant(clock.substring(clock.indexOf('=') + 1));
     }
 
-    /** The clocks of a use, each as {@code NODE=VALUE}. */
+    /// The clocks of a use, each as `NODE=VALUE`.
     static List<String> namedClocks(Edit.Given given, List<String> nodes) {
         if (!isList(given)) {
             return Splitter.onPattern(",(?=[\\w-]+=)").splitToList(given.value());
@@ -86,7 +84,7 @@ final class ClockInput {
                 .toList();
     }
 
-    /** Reads one use. Throws an {@code IllegalArgumentException} if it is malformed. */
+    /// Reads one use. Throws an `IllegalArgumentException` if it is malformed.
     void add(Edit.Given given) {
         checkArgument(!isList(given) || uses.isEmpty(), "a list gives all clocks, so it must come first");
         for (String clock : namedClocks(given, nodes)) {
@@ -112,13 +110,11 @@ final class ClockInput {
         return "nodes." + node + ".clock.offset";
     }
 
-    /**
-     * The settings of all uses.
-     *
-     * @param latency the value of {@code --latency}
-     * @param parameters the settings of parameters, including the values that a sweep varies
-     * @throws IllegalArgumentException if times of day do not suit the other options
-     */
+    /// The settings of all uses.
+    ///
+    /// @param latency the value of `--latency`
+    /// @param parameters the settings of parameters, including the values that a sweep varies
+    /// @throws IllegalArgumentException if times of day do not suit the other options
     List<Setting> settings(Optional<String> latency, List<Setting> parameters) {
         Edit.Given first = uses.values().iterator().next();
         boolean isExercise = !timesOfDay.isEmpty() || isList(first);
@@ -151,10 +147,8 @@ final class ClockInput {
         return settings;
     }
 
-    /**
-     * In a saved scenario, the clocks that the user has not given have moved with the first time of day. Returns their
-     * offsets from that time, so that they can follow it again.
-     */
+    /// In a saved scenario, the clocks that the user has not given have moved with the first time of day. Returns their
+    /// offsets from that time, so that they can follow it again.
     private Map<String, String> savedSampleOffsets(String option) {
         List<String> timed = new ArrayList<>();
         List<String> samples = new ArrayList<>();
@@ -181,9 +175,8 @@ final class ClockInput {
                         request.unchanged().read().orThrow().groups());
     }
 
-    /**
-     * Records for the lab's terms which clocks the user has given. A saved run keeps the clocks of its earlier command.
-     */
+    /// Records for the lab's terms which clocks the user has given. A saved run keeps the clocks of its earlier
+    /// command.
     private List<Setting> origins(Edit.Given first) {
         Set<String> recording = new HashSet<>();
         Labs.inputs(first.option()).forEach(input -> recording.addAll(((Places.Clocks) input.places()).recording()));
@@ -203,7 +196,7 @@ final class ClockInput {
         return origins;
     }
 
-    /** Warns if the times of day are probably the readings of clock faces. */
+    /// Warns if the times of day are probably the readings of clock faces.
     Optional<String> warning() {
         if (!TimesOfDay.mayBeClockFaces(writtenTimes)) {
             return Optional.empty();
@@ -212,7 +205,7 @@ final class ClockInput {
                 + " are closer on a 12-hour dial. If they are clock faces, add am or pm to each, as in 12:55pm,1:05pm");
     }
 
-    /** Says so if a use has a valid offset. An invalid use gets only its refusal. */
+    /// Says so if a use has a valid offset. An invalid use gets only its refusal.
     static Optional<String> noteOn(Edit.Given use, Set<String> nodes) {
         return items(use).stream()
                 .map(OFFSET::matcher)
@@ -222,7 +215,7 @@ final class ClockInput {
                         + " as an offset: how far the clock is ahead. A time of day has a colon, as in 3:25");
     }
 
-    /** Whether a client assumes that messages take some time, which a network without delay would refute. */
+    /// Whether a client assumes that messages take some time, which a network without delay would refute.
     private boolean hasLeastDelay(List<Setting> parameters) {
         Stream<String> fixed = request.tree().mappingsIn("nodes").values().stream()
                 .flatMap(group -> group.text("params", "min-delay").stream());
@@ -234,7 +227,7 @@ final class ClockInput {
                 .anyMatch(delay -> !ValueTypes.DURATION.parse(delay).isZero());
     }
 
-    /** Whether an option sets this path only because exercises with clocks assume a delay of zero. */
+    /// Whether an option sets this path only because exercises with clocks assume a delay of zero.
     static boolean isAssumedDelay(Edit.Given given, String path) {
         return given.option().equals("--clock") && path.equals(LATENCY);
     }
@@ -245,9 +238,7 @@ final class ClockInput {
                         .noneMatch(edit -> edit.isWithin("network") && !isAssumedDelay(edit.given(), edit.path()));
     }
 
-    /**
-     * The delay that {@code --latency} gives, or else the scenario. A list of delays is wrong whatever the clocks show.
-     */
+    /// The delay that `--latency` gives, or else the scenario. A list of delays is wrong whatever the clocks show.
     private Duration fixed(Optional<String> latency) {
         try {
             return ValueTypes.DURATION.parse(

@@ -13,10 +13,8 @@ import dsim.scenarios.yaml.Tree;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Keeps the meaning of typed clocks and identifiers when new options edit a saved scenario directly. That scenario
- * contains only their translations: offsets, and names of nodes.
- */
+/// Keeps the meaning of typed clocks and identifiers when new options edit a saved scenario directly. That scenario
+/// contains only their translations: offsets, and names of nodes.
 final class EditsOnTop {
 
     private final Request request;
@@ -31,10 +29,8 @@ final class EditsOnTop {
         this.saved = new SavedOptions(request, before, newOptions);
     }
 
-    /**
-     * The saved options that must be read again: times of day depend on each other and on the delay, and a starter
-     * depends on the identifiers.
-     */
+    /// The saved options that must be read again: times of day depend on each other and on the delay, and a starter
+    /// depends on the identifiers.
     List<Given> dependentOptions() {
         boolean doubtsAssumedDelay = newLatency().isEmpty()
                 && ClockInput.hasShippedNetwork(request)
@@ -50,7 +46,7 @@ final class EditsOnTop {
                 .toList();
     }
 
-    /** Warns if saved times of day meet a latency that varies. {@code varied} lists the values of {@code --vary}. */
+    /// Warns if saved times of day meet a latency that varies. `varied` lists the values of `--vary`.
     void warnOfShiftedTimes(Request changed, List<String> varied) {
         boolean varies =
                 newLatency().filter(latency -> !ClockInput.isDuration(latency)).isPresent()
@@ -62,7 +58,7 @@ final class EditsOnTop {
         }
     }
 
-    /** Throws a {@code UsageException} if new identifiers would let a saved fault hit another node. */
+    /// Throws a `UsageException` if new identifiers would let a saved fault hit another node.
     void refuseMisreadings(Request changed) {
         for (Edit edit : request.source().edits()) {
             boolean hitsOtherNode = hasNewIds()
@@ -77,7 +73,7 @@ final class EditsOnTop {
         }
     }
 
-    /** Throws a {@code UsageException} if {@code --nodes} is invalid because a saved list gives the nodes. */
+    /// Throws a `UsageException` if `--nodes` is invalid because a saved list gives the nodes.
     void refuseOtherSize(Grid grid) {
         Optional<Given> list = saved.kept().stream()
                 .filter(new InputOptions(before)::countsNodes)

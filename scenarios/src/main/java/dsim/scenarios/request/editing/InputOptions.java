@@ -25,10 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Finds the values of a scenario that the labs' {@linkplain Input inputs} set, as far as these values are no
- * parameters.
- */
+/// Finds the values of a scenario that the labs' [inputs][Input] set, as far as these values are no parameters.
 public final class InputOptions {
 
     public static final String IDENTITY = "--identity";
@@ -43,7 +40,7 @@ public final class InputOptions {
         this.groups = scenario.mappingsIn("nodes");
     }
 
-    /** The places of the first input with this option that the scenario has. */
+    /// The places of the first input with this option that the scenario has.
     private Places placesOf(String option) {
         return Labs.inputs(option)
                 .map(Input::places)
@@ -68,7 +65,7 @@ public final class InputOptions {
         };
     }
 
-    /** Whether an option is an input for which the scenario has a place. */
+    /// Whether an option is an input for which the scenario has a place.
     public boolean has(String option) {
         return !(placesOf(option) instanceof Places.Usual);
     }
@@ -77,7 +74,7 @@ public final class InputOptions {
         return placesOf(option) instanceof Places.Clocks;
     }
 
-    /** Whether an option is a list that sets the number of nodes. */
+    /// Whether an option is a list that sets the number of nodes.
     boolean countsNodes(Edit.Given given) {
         Places places = placesOf(given.option());
         if (places instanceof Places.OfEachNode of) {
@@ -106,12 +103,11 @@ public final class InputOptions {
         return group.mapping("params").flatMap(params -> params.value(name));
     }
 
-    /**
-     * Gives the scenario one node for each value of an option's list. The result is empty if the option lists no nodes.
-     *
-     * @param options the names of all options of the command line
-     * @throws IllegalArgumentException if the list is malformed
-     */
+    /// Gives the scenario one node for each value of an option's list. The result is empty if the option lists no
+    /// nodes.
+    ///
+    /// @param options the names of all options of the command line
+    /// @throws IllegalArgumentException if the list is malformed
     List<Setting> listedNodes(Edit.Given given, Set<String> options) {
         Places places = placesOf(given.option());
         NodeLists nodes = new NodeLists(scenario, given);
@@ -133,7 +129,7 @@ public final class InputOptions {
         return List.of();
     }
 
-    /** The values that an earlier command has given to an input. */
+    /// The values that an earlier command has given to an input.
     private List<String> recorded(Places.Requests places) {
         List<String> values = new ArrayList<>();
         for (Tree.Mapping group : groups.values()) {
@@ -152,12 +148,10 @@ public final class InputOptions {
                         .equals("1"));
     }
 
-    /**
-     * Reads one use of an input that the scenario {@link #has}, and that sets no clocks.
-     *
-     * @param repetition how often the command line has given the option before
-     * @throws IllegalArgumentException if the value is malformed
-     */
+    /// Reads one use of an input that the scenario [#has], and that sets no clocks.
+    ///
+    /// @param repetition how often the command line has given the option before
+    /// @throws IllegalArgumentException if the value is malformed
     List<Setting> read(Edit.Given given, int repetition, boolean isSweep) {
         Places places = placesOf(given.option());
         if (places instanceof Places.Processes) {
@@ -182,7 +176,7 @@ public final class InputOptions {
                 !groupsWithIds().isEmpty());
     }
 
-    /** The groups that list the identifiers of an exercise. */
+    /// The groups that list the identifiers of an exercise.
     private List<String> groupsWithIds() {
         return placesOf("--" + NodeNumbers.IDS) instanceof Places.OfEachNode list
                 ? List.copyOf(Maps.filterValues(
@@ -193,19 +187,19 @@ public final class InputOptions {
                 : List.of();
     }
 
-    /** A warning if a valid value is probably not read as the user means it. */
+    /// A warning if a valid value is probably not read as the user means it.
     Optional<String> warningOn(Edit.Given given) {
         return placesOf(given.option()) instanceof Places.Requests
                 ? requestLists(given).warning()
                 : Optional.empty();
     }
 
-    /** The values of a parameter's list, which needs no brackets. */
+    /// The values of a parameter's list, which needs no brackets.
     private static ImmutableList<String> items(String list) {
         return ValueList.split(list.replaceFirst("^\\[(.*)]$", "$1"));
     }
 
-    /** The different values of a list. */
+    /// The different values of a list.
     static ImmutableList<String> values(String text) {
         ImmutableList<String> values = ValueList.split(text);
         checkArgument(!values.isEmpty() && !values.contains(""), "a value or a bracket is missing");
@@ -232,7 +226,7 @@ public final class InputOptions {
                 pathsByValue.asMap().values().stream().findFirst().orElse(List.of()));
     }
 
-    /** The first group of an algorithm that lists its identities, or draws them from named ranges. */
+    /// The first group of an algorithm that lists its identities, or draws them from named ranges.
     private Optional<Map.Entry<String, Tree.Mapping>> groupWithIdentities(Places.Identities of) {
         return groups.entrySet().stream()
                 .filter(group -> algorithm(group.getValue()).equals(of.algorithm()))
@@ -253,10 +247,8 @@ public final class InputOptions {
                 ImmutableList.of("{days: " + identity.days() + ", su-id: " + identity.suId() + "}"));
     }
 
-    /**
-     * The values that follow from an option, unless the user sets them: a displaced parameter is removed, and an
-     * assumed one is set. A chosen starter loses the {@code else} of its requests, so that no other node replaces it.
-     */
+    /// The values that follow from an option, unless the user sets them: a displaced parameter is removed, and an
+    /// assumed one is set. A chosen starter loses the `else` of its requests, so that no other node replaces it.
     List<Setting> impliedBy(Edit.Given given) {
         Places places = placesOf(given.option());
         List<Setting> implied = new ArrayList<>();
@@ -279,7 +271,7 @@ public final class InputOptions {
         return implied;
     }
 
-    /** A note for the user if a valid input's value is not used exactly as it is written. */
+    /// A note for the user if a valid input's value is not used exactly as it is written.
     public Optional<String> noteOn(Edit.Given use) {
         if (setsClocks(use.option())) {
             return ClockInput.noteOn(use, groups.keySet());

@@ -21,11 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Turns the {@linkplain InputOptions inputs} of a command line into settings, and refuses an invalid value under its
- * option. Lists set the nodes first. The parameters follow, and then the other inputs, whose meaning may depend on
- * both: a starter may be an identifier.
- */
+/// Turns the [inputs][InputOptions] of a command line into settings, and refuses an invalid value under its option.
+/// Lists set the nodes first. The parameters follow, and then the other inputs, whose meaning may depend on both: a
+/// starter may be an identifier.
 public final class InputReader {
 
     private final Request request;
@@ -36,7 +34,7 @@ public final class InputReader {
         this.inputs = new InputOptions(request.tree());
     }
 
-    /** The request with one node for each value of a list among the options of a command line. */
+    /// The request with one node for each value of a list among the options of a command line.
     public Request withListedNodes(List<Edit.Given> options) {
         return new SetOrder(request, edited -> new InputReader(edited).withLists(options)).combined();
     }
@@ -53,12 +51,10 @@ public final class InputReader {
         return request.with(Setting.fixed(nodes));
     }
 
-    /**
-     * Adds the settings of inputs to the settings of parameters.
-     *
-     * @param uses all uses of the inputs
-     * @param latency the value of {@code --latency}
-     */
+    /// Adds the settings of inputs to the settings of parameters.
+    ///
+    /// @param uses all uses of the inputs
+    /// @param latency the value of `--latency`
     public List<Setting> complete(
             List<Setting> parameters, List<Edit.Given> uses, Optional<String> latency, Predicate<Edit.Given> mayVary) {
         parameters.forEach(parameter -> blaming(parameter.given(), () -> checkLimit(parameter.given(), parameters)));
@@ -76,7 +72,7 @@ public final class InputReader {
         return withImplied(settings);
     }
 
-    /** Reads all uses of one input. */
+    /// Reads all uses of one input.
     private List<Setting> read(
             List<Edit.Given> uses, Optional<String> latency, List<Setting> parameters, boolean isSweep) {
         List<Setting> settings = new ArrayList<>();
@@ -124,7 +120,7 @@ public final class InputReader {
         }
     }
 
-    /** Whether the scenario or an option sets a parameter. */
+    /// Whether the scenario or an option sets a parameter.
     private boolean isSet(String parameter, List<Setting> parameters) {
         return inputs.setsParameter(parameter)
                 || parameters.stream().anyMatch(each -> each.given().option().equals("--" + parameter));

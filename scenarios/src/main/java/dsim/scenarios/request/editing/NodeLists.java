@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Gives a scenario one node for each value in an exercise's list. */
+/// Gives a scenario one node for each value in an exercise's list.
 final class NodeLists {
 
-    /** A process is named by this letter and its identifier. */
+    /// A process is named by this letter and its identifier.
     private static final String PROCESS = "p";
 
     private final Tree.Mapping scenario;
@@ -30,7 +30,7 @@ final class NodeLists {
         this.given = given;
     }
 
-    /** Resizes the scenario's only group. */
+    /// Resizes the scenario's only group.
     List<Setting> resized(int size) {
         if (groups.size() != 1 || size == 0) {
             return List.of();
@@ -42,7 +42,7 @@ final class NodeLists {
                 : List.of(Setting.of(given, "nodes." + group + ".count", count));
     }
 
-    /** Keeps the scenario's first nodes. If it has too few, copies of its last node are added. */
+    /// Keeps the scenario's first nodes. If it has too few, copies of its last node are added.
     List<Setting> clocks(int count) {
         checkArgument(count > 1, "expected NODE=TIME, or a list with the times of all clocks");
         checkArgument(
@@ -63,10 +63,8 @@ final class NodeLists {
         return Setting.of(given, "nodes", "{" + String.join(", ", entries) + "}");
     }
 
-    /**
-     * Replaces all nodes by processes that are named after their identifiers, so that every report uses the exercise's
-     * numbers.
-     */
+    /// Replaces all nodes by processes that are named after their identifiers, so that every report uses the exercise's
+    /// numbers.
     List<Setting> processes(ImmutableList<String> ids, int idMax) {
         checkArgument(
                 ids.stream().allMatch(id -> id.matches("0|[1-9][0-9]{0,8}") && Integer.parseInt(id) <= idMax),
@@ -89,7 +87,7 @@ final class NodeLists {
         return settings;
     }
 
-    /** The last process of a numbered group is its leader, but a list may have any order. */
+    /// The last process of a numbered group is its leader, but a list may have any order.
     private static void crashLeaderInsteadOfLast(Tree.Mapping fault) {
         if (fault.value("crash").orElse(null) instanceof Tree.Mapping target
                 && target.value("last").isPresent()) {
@@ -97,7 +95,7 @@ final class NodeLists {
         }
     }
 
-    /** Applies a change to each entry of one of the scenario's lists; empty if the list stays the same. */
+    /// Applies a change to each entry of one of the scenario's lists; empty if the list stays the same.
     private Optional<Setting> changed(String list, Consumer<Tree.Mapping> change) {
         Tree.Mapping copy = scenario.copy();
         copy.mappingsIn(list).values().forEach(change);

@@ -19,13 +19,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/**
- * A parameter as an option or argument of a command.
- *
- * @param type the type of one value
- * @param isList whether several values are possible
- * @param isOptional whether the value may be absent
- */
+/// A parameter as an option or argument of a command.
+///
+/// @param type the type of one value
+/// @param isList whether several values are possible
+/// @param isOptional whether the value may be absent
 public record ParamOption(
         Parameter<?> parameter, Param declaration, Class<?> type, boolean isList, boolean isOptional) {
 
@@ -34,7 +32,7 @@ public record ParamOption(
 
     private static final int LABEL_MAX = 24;
 
-    /** The parameters of a record, including the parameters of nested records. */
+    /// The parameters of a record, including the parameters of nested records.
     public static ImmutableList<ParamOption> of(Class<? extends Record> record) {
         ImmutableList<Parameter<?>> parameters = ConfigSchema.of(record).parameters();
         ImmutableList<RecordComponent> components = components(record).collect(ImmutableList.toImmutableList());
@@ -70,22 +68,22 @@ public record ParamOption(
         return parameter.name();
     }
 
-    /** Whether commands offer this parameter of an algorithm. Otherwise, only scenarios contain it. */
+    /// Whether commands offer this parameter of an algorithm. Otherwise, only scenarios contain it.
     public boolean isOfferedBy(AlgorithmDefinition<?, ?, ?> algorithm) {
         return OldWords.currentParameters(algorithm).contains(parameter);
     }
 
-    /** Whether the parameter is a positional argument. */
+    /// Whether the parameter is a positional argument.
     public boolean isArgument() {
         return declaration.position() > 0;
     }
 
-    /** The option or argument with its value, such as {@code --gcd HOST:PORT}. */
+    /// The option or argument with its value, such as `--gcd HOST:PORT`.
     public String label() {
         return (isArgument() ? "" : "--" + name() + " ") + placeholder();
     }
 
-    /** Whether the value is the address of a remote endpoint. */
+    /// Whether the value is the address of a remote endpoint.
     public boolean isPeer() {
         return type == Address.class && !isOptional;
     }
@@ -94,12 +92,12 @@ public record ParamOption(
         return !isOptional && parameter.byDefault().isEmpty();
     }
 
-    /** Whether a text means that there is no value. */
+    /// Whether a text means that there is no value.
     public boolean isNone(String text) {
         return isOptional && text.equals(declaration.absent());
     }
 
-    /** The possible values of an enum; none for other types. */
+    /// The possible values of an enum; none for other types.
     public List<String> choices() {
         return type.isEnum()
                 ? Arrays.stream(type.getEnumConstants())
@@ -108,17 +106,17 @@ public record ParamOption(
                 : List.of();
     }
 
-    /** The {@link #choices} as the help shows them. */
+    /// The [#choices] as the help shows them.
     public String words() {
         return String.join("|", choices());
     }
 
-    /** Whether the choices are too many for the {@link #placeholder}. */
+    /// Whether the choices are too many for the [#placeholder].
     public boolean hasManyChoices() {
         return words().length() > LABEL_MAX;
     }
 
-    /** Whether this argument takes the place of a file when further arguments follow. */
+    /// Whether this argument takes the place of a file when further arguments follow.
     public boolean replaces(ParamOption file) {
         return isArgument()
                 && !declaration.file()

@@ -16,15 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Reads the value of an input that sets a field of requests. In an exercise, the value may be a list of keys.
- *
- * @param isExercise whether the nodes have the identifiers of an exercise
- */
+/// Reads the value of an input that sets a field of requests. In an exercise, the value may be a list of keys.
+///
+/// @param isExercise whether the nodes have the identifiers of an exercise
 record RequestLists(Places.Requests places, Edit.Given given, boolean isExercise) {
     private static final int VALUES_MAX = 100;
 
-    /** The requests of a list follow within this time, so that they come before the end of the lab. */
+    /// The requests of a list follow within this time, so that they come before the end of the lab.
     private static final long SPREAD_MILLIS = 10_000;
 
     private List<String> values() {
@@ -43,13 +41,11 @@ record RequestLists(Places.Requests places, Edit.Given given, boolean isExercise
         return Lists.transform(values(), value -> FlowText.scalar(value, true));
     }
 
-    /**
-     * Repeats requests for the further values of a list, at most a second apart. The repetitions of a saved run's list
-     * are removed. Empty if neither is needed.
-     *
-     * @param paths the fields that the input sets
-     * @param earlier the values that a saved run has recorded
-     */
+    /// Repeats requests for the further values of a list, at most a second apart. The repetitions of a saved run's list
+    /// are removed. Empty if neither is needed.
+    ///
+    /// @param paths the fields that the input sets
+    /// @param earlier the values that a saved run has recorded
     List<Setting> repeated(Tree.Mapping scenario, List<String> paths, List<String> earlier) {
         List<String> values = quoted();
         if (values.size() == 1 && earlier.size() <= 1) {
@@ -78,11 +74,9 @@ record RequestLists(Places.Requests places, Edit.Given given, boolean isExercise
         return List.of(Setting.of(given, "workload", workload.toString()));
     }
 
-    /**
-     * Sets the first value, and records all values of an exercise for the lab's terms.
-     *
-     * @param groups the groups that have the exercise's identifiers
-     */
+    /// Sets the first value, and records all values of an exercise for the lab's terms.
+    ///
+    /// @param groups the groups that have the exercise's identifiers
     List<Setting> settings(ImmutableList<String> paths, List<String> groups) {
         List<Setting> settings =
                 new ArrayList<>(List.of(new Setting(given, paths, ImmutableList.of(quoted().getFirst()))));
@@ -91,7 +85,7 @@ record RequestLists(Places.Requests places, Edit.Given given, boolean isExercise
         return settings;
     }
 
-    /** Warns of keys that are hashed as words, although they look like identifiers. */
+    /// Warns of keys that are hashed as words, although they look like identifiers.
     Optional<String> warning() {
         if (!places.mayList()) {
             return Optional.empty();

@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * The options of a saved run that no later option has replaced. An option replaces an earlier option with the same
- * subject. Faults add up, and the values of {@code --set} apply in their order.
- */
+/// The options of a saved run that no later option has replaced. An option replaces an earlier option with the same
+/// subject. Faults add up, and the values of `--set` apply in their order.
 final class SavedOptions {
 
     private final List<Edit> edits;
@@ -25,11 +23,9 @@ final class SavedOptions {
     private final String largestGroup;
     private List<Given> kept = new ArrayList<>();
 
-    /**
-     * Collects the options of a saved run, and lets {@code later} replace them.
-     *
-     * @param scenario the scenario to which the options will apply
-     */
+    /// Collects the options of a saved run, and lets `later` replace them.
+    ///
+    /// @param scenario the scenario to which the options will apply
     SavedOptions(Request saved, Tree.Mapping scenario, List<Given> later) {
         this.edits = saved.source().edits().stream()
                 .filter(edit -> edit.author() == Edit.Author.USER && !edit.isWithin("seed"))
@@ -55,10 +51,8 @@ final class SavedOptions {
         return kept;
     }
 
-    /**
-     * The kept and the new options as one command; empty if {@code --set} has replaced a saved fault, or one clock of a
-     * list.
-     */
+    /// The kept and the new options as one command; empty if `--set` has replaced a saved fault, or one clock of a
+    /// list.
     Optional<List<Given>> oneCommandWith(List<Given> typed) {
         List<Given> all = new ArrayList<>();
         kept.stream().filter(option -> !isIdentity(option)).forEach(all::add);
@@ -72,7 +66,7 @@ final class SavedOptions {
         return hasSplitList ? withClocksAsList(all) : Optional.of(all);
     }
 
-    /** A list also sets the number of nodes, so it has to stay a list when one of its clocks is replaced. */
+    /// A list also sets the number of nodes, so it has to stay a list when one of its clocks is replaced.
     private Optional<List<Given>> withClocksAsList(List<Given> options) {
         List<Given> uses = options.stream().filter(this::setsClocks).toList();
         List<String> clocks = uses.stream()
@@ -104,7 +98,7 @@ final class SavedOptions {
         kept = remaining;
     }
 
-    /** Each clock is a subject of its own. */
+    /// Each clock is a subject of its own.
     private Optional<Given> withoutClocksOf(Given later, Given earlier) {
         List<String> clocks = ClockInput.namedClocks(earlier, nodes);
         List<String> others = clocks.stream()
@@ -127,7 +121,7 @@ final class SavedOptions {
         return edits.stream().filter(edit -> edit.given().equals(earlier)).allMatch(edit -> sets(later, edit.path()));
     }
 
-    /** Whether the value at a path is a subject of an option. */
+    /// Whether the value at a path is a subject of an option.
     boolean sets(Given option, String path) {
         if (option.namesPath()) {
             return TreePath.contains(Edit.set(option.value()).path(), path);
@@ -147,7 +141,7 @@ final class SavedOptions {
                 .orElseGet(() -> path.endsWith(".params." + option.option().substring("--".length())));
     }
 
-    /** An algorithm may have a parameter with the name of the input for clocks. */
+    /// An algorithm may have a parameter with the name of the input for clocks.
     boolean setsClocks(Given option) {
         return inputs.setsClocks(option.option())
                 && !inputs.setsParameter(option.option().substring("--".length()));

@@ -19,20 +19,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Applies new options to a saved run. It goes back to the scenario as it was before any option, and reads the saved and
- * the new options as one command.
- *
- * <p>That needs a record whose options still give its stored definition, and a command that is valid. Otherwise, the
- * new options are {@linkplain EditsOnTop edits on top} of the saved scenario.
- */
+/// Applies new options to a saved run. It goes back to the scenario as it was before any option, and reads the saved
+/// and the new options as one command.
+///
+/// That needs a record whose options still give its stored definition, and a command that is valid. Otherwise, the new
+/// options are [edits on top][EditsOnTop] of the saved scenario.
 public final class SavedRunChange {
 
-    /** Adds the options of one command to a request that has the values of {@code --set} already. */
+    /// Adds the options of one command to a request that has the values of `--set` already.
     @FunctionalInterface
     public interface OptionReader {
 
-        /** {@code mayVary} tells whether a sweep tries each of an option's values. */
+        /// `mayVary` tells whether a sweep tries each of an option's values.
         Grid grid(Request request, List<Given> options, Predicate<Given> mayVary);
     }
 
@@ -42,16 +40,13 @@ public final class SavedRunChange {
     private final List<Given> typed;
     private final boolean isSweep;
 
-    /** The edits of this command's {@code --set}. */
+    /// The edits of this command's `--set`.
     private final List<Edit> newEdits;
 
-    /** All options of this command, including {@code --set}. */
+    /// All options of this command, including `--set`.
     private final List<Given> newOptions;
 
-    /**
-     * Prepares to apply the {@code typed} options to a request for a record, which has the values of {@code --set}
-     * already.
-     */
+    /// Prepares to apply the `typed` options to a request for a record, which has the values of `--set` already.
     public SavedRunChange(OptionReader reader, Request request, List<Given> typed, boolean isSweep) {
         this.reader = reader;
         this.request = request;
@@ -64,7 +59,7 @@ public final class SavedRunChange {
         this.newOptions = ImmutableList.copyOf(Iterables.concat(Lists.transform(newEdits, Edit::given), typed));
     }
 
-    /** Returns the changed run. The argument lists the values of {@code --vary}. */
+    /// Returns the changed run. The argument lists the values of `--vary`.
     public Grid grid(List<String> varied) {
         EditsOnTop onTop = new EditsOnTop(request, newOptions);
         Optional<Grid> whole =
@@ -111,10 +106,8 @@ public final class SavedRunChange {
                 .equals(Optional.of(record.definition()));
     }
 
-    /**
-     * An index counts in the saved scenario, where a list of keys may have added requests, and the user's crash may
-     * have replaced the lab's crash.
-     */
+    /// An index counts in the saved scenario, where a list of keys may have added requests, and the user's crash may
+    /// have replaced the lab's crash.
     private boolean keepsIndexes(Request beforeLists) {
         boolean hasOtherRequests = beforeLists.tree().mappingsIn("workload").size()
                 != request.unchanged().tree().mappingsIn("workload").size();
@@ -126,7 +119,7 @@ public final class SavedRunChange {
         return newEdits.stream().anyMatch(edit -> edit.path().matches(list + "[.\\[].*"));
     }
 
-    /** A saved option must not undo a new {@code --set}, and no program may run that the user has not allowed. */
+    /// A saved option must not undo a new `--set`, and no program may run that the user has not allowed.
     private boolean isUsable(Grid grid) {
         Request whole = grid.request();
         Scenario scenario = grid.varies() ? grid.common() : whole.valid().orThrow();
@@ -144,7 +137,7 @@ public final class SavedRunChange {
                 .toList());
     }
 
-    /** Reads all options, and lets the result tell the saved options from the new options. */
+    /// Reads all options, and lets the result tell the saved options from the new options.
     private Grid read(Request base, List<Given> all, List<Given> kept) {
         List<Given> repeated = new ArrayList<>(kept);
         record.edits().stream()

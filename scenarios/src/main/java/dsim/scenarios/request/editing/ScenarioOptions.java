@@ -24,16 +24,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The options that set a parameter of the scenario's algorithms, such as {@code --tries 1}, or else are
- * {@linkplain InputOptions inputs}. A command line and the fields of a page both change their scenarios here.
- */
+/// The options that set a parameter of the scenario's algorithms, such as `--tries 1`, or else are
+/// [inputs][InputOptions]. A command line and the fields of a page both change their scenarios here.
 public final class ScenarioOptions {
 
-    /** The names that some algorithms use for the two transports. */
+    /// The names that some algorithms use for the two transports.
     private static final ImmutableMap<String, String> TRANSPORTS = ImmutableMap.of("tcp", "stream", "udp", "datagram");
 
-    /** The parameter in one group. */
+    /// The parameter in one group.
     public record Place(AlgorithmDefinition<?, ?, ?> algorithm, String group, ParamOption parameter) {
 
         public String path() {
@@ -57,23 +55,21 @@ public final class ScenarioOptions {
         this.inputs = new InputOptions(scenario);
     }
 
-    /** Whether the user may type an option. The options of a saved run may also set parameters that are not offered. */
+    /// Whether the user may type an option. The options of a saved run may also set parameters that are not offered.
     public boolean has(String option, String value) {
         boolean isOffered = places(option).stream().anyMatch(Place::isOffered);
         return (isOffered && isParameter(option, value)) || inputs.has(option);
     }
 
-    /**
-     * Whether an option sets a parameter. Gossip has {@code seeds} and Chord has {@code join}, but {@code --seeds} and
-     * {@code --join n6@40s} mean something else.
-     */
+    /// Whether an option sets a parameter. Gossip has `seeds` and Chord has `join`, but `--seeds` and `--join n6@40s`
+    /// mean something else.
     private boolean isParameter(String option, String value) {
         return !option.equals("--seeds")
                 && places(option).stream()
                         .anyMatch(place -> place.parameter().type() != Address.class || !value.contains("@"));
     }
 
-    /** The options for all parameters of the scenario. */
+    /// The options for all parameters of the scenario.
     public List<String> names() {
         return places().filter(Place::isOffered)
                 .map(place -> "--" + place.parameter().name())
@@ -82,7 +78,7 @@ public final class ScenarioOptions {
                 .toList();
     }
 
-    /** The groups that have the parameter of an option. */
+    /// The groups that have the parameter of an option.
     public List<Place> places(String option) {
         String name = option.substring(2);
         return places().filter(place -> place.parameter().name().equals(name)).toList();
@@ -111,12 +107,10 @@ public final class ScenarioOptions {
                                 .map(parameter -> new Place(algorithm, group.getKey(), parameter))));
     }
 
-    /**
-     * Adds the options of one command to the request, which has the values of {@code --set} already. Lists set the
-     * nodes first, and the other options then apply to these nodes.
-     *
-     * @param mayVary whether a sweep tries each of an option's values
-     */
+    /// Adds the options of one command to the request, which has the values of `--set` already. Lists set the nodes
+    /// first, and the other options then apply to these nodes.
+    ///
+    /// @param mayVary whether a sweep tries each of an option's values
     public Grid grid(List<Edit.Given> options, Predicate<Edit.Given> mayVary) {
         List<Edit.Given> shortOptions = options.stream()
                 .filter(given -> ShortOption.named(given.option()).isPresent())
@@ -156,7 +150,7 @@ public final class ScenarioOptions {
         return new InputReader(request).complete(parameters, ofInputs, latency, mayVary);
     }
 
-    /** A note for the user if a valid input's value is not used exactly as it is written. */
+    /// A note for the user if a valid input's value is not used exactly as it is written.
     public Optional<String> noteOnValue(Edit.Given use) {
         return isParameter(use.option(), use.value()) ? Optional.empty() : inputs.noteOn(use);
     }
@@ -175,9 +169,7 @@ public final class ScenarioOptions {
                         .collect(ImmutableList.toImmutableList()));
     }
 
-    /**
-     * As in a live command, a list needs no brackets, and a string needs no quotes. A single address may name a group.
-     */
+    /// As in a live command, a list needs no brackets, and a string needs no quotes. A single address may name a group.
     private static String yaml(ParamOption parameter, String text) {
         if (parameter.isList()) {
             boolean isWhole = text.startsWith("[")

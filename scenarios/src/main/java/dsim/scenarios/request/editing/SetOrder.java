@@ -12,17 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/**
- * Combines the values of {@code --set} with the lists {@code --ids}, {@code --clock} and {@code --key}. A value applies
- * before the lists, so that their nodes inherit it. If the lists leave no trace of the value, it applies after them. So
- * does a value for a node that only a list creates.
- *
- * @param request the request with the values of {@code --set}
- * @param lists adds the edits of the lists to a request
- */
+/// Combines the values of `--set` with the lists `--ids`, `--clock` and `--key`. A value applies before the lists, so
+/// that their nodes inherit it. If the lists leave no trace of the value, it applies after them. So does a value for a
+/// node that only a list creates.
+///
+/// @param request the request with the values of `--set`
+/// @param lists adds the edits of the lists to a request
 record SetOrder(Request request, UnaryOperator<Request> lists) {
 
-    /** The request with the edits of the lists. */
+    /// The request with the edits of the lists.
     Request combined() {
         List<Edit.Given> options = lists.apply(request).edits().stream()
                 .filter(edit -> !request.edits().contains(edit))
@@ -55,10 +53,8 @@ record SetOrder(Request request, UnaryOperator<Request> lists) {
                 .with(after);
     }
 
-    /**
-     * Whether an edit changes a node that only a list creates. Before the lists, {@code nodes.p5.start} would mean a
-     * member of the group p, and {@code nodes.p5=} would remove nothing.
-     */
+    /// Whether an edit changes a node that only a list creates. Before the lists, `nodes.p5.start` would mean a member
+    /// of the group p, and `nodes.p5=` would remove nothing.
     private boolean namesListedNode(Edit edit, Request with) {
         Request without = with.keeping(each -> !each.equals(edit));
         try {
@@ -73,7 +69,7 @@ record SetOrder(Request request, UnaryOperator<Request> lists) {
         return request.tree().mappingsIn("nodes").keySet().stream().anyMatch(node -> edit.isWithin("nodes." + node));
     }
 
-    /** Whether the lists give the same scenario with and without an edit, and that scenario lacks the edit's value. */
+    /// Whether the lists give the same scenario with and without an edit, and that scenario lacks the edit's value.
     private boolean isLost(Edit edit, Request with) {
         Edit other = Edit.set(edit.path() + "={other: value}");
         Request without = with.keeping(each -> !each.equals(edit));
@@ -100,7 +96,7 @@ record SetOrder(Request request, UnaryOperator<Request> lists) {
         return FlowText.of(one.tree()).equals(FlowText.of(other.tree()));
     }
 
-    /** Adds the lists. {@code --ids} gives each request to the first process, unless a {@code --set} names a node. */
+    /// Adds the lists. `--ids` gives each request to the first process, unless a `--set` names a node.
     private Request listed(Request typed) {
         Request listed = lists.apply(typed);
         List<Edit> nodes = typedNodes(typed);
@@ -122,7 +118,7 @@ record SetOrder(Request request, UnaryOperator<Request> lists) {
         return listed;
     }
 
-    /** The nodes of the requests, as far as {@code --set} has given them. */
+    /// The nodes of the requests, as far as `--set` has given them.
     private static List<Edit> typedNodes(Request typed) {
         List<Edit> nodes = new ArrayList<>();
         typed.tree().mappingsIn("workload").forEach((index, entry) -> {

@@ -21,33 +21,31 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Turns the times of day of an exercise into the offsets of clocks. A run begins at midnight.
- *
- * <p>A time of day is what a clock shows when the algorithm first reads it: a client's clock when the client sends its
- * first message, and a server's clock when that message arrives. The offsets of the other clocks count from the first
- * of these clocks.
- */
+/// Turns the times of day of an exercise into the offsets of clocks. A run begins at midnight.
+///
+/// A time of day is what a clock shows when the algorithm first reads it: a client's clock when the client sends its
+/// first message, and a server's clock when that message arrives. The offsets of the other clocks count from the first
+/// of these clocks.
 final class TimesOfDay {
 
     private static final Duration DAY = Duration.ofDays(1);
 
-    /** The answers of the clock labs show times of day if all clocks are at least so far ahead. */
+    /// The answers of the clock labs show times of day if all clocks are at least so far ahead.
     private static final Duration EARLIEST = Duration.ofHours(1);
 
-    /** TCP's handshake takes one message in each direction. */
+    /// TCP's handshake takes one message in each direction.
     private static final int HANDSHAKE_DELAYS = 2;
 
     private static final Pattern HALF_OF_DAY = Pattern.compile("(?i)(\\d{1,2})(:[\\d:.]+)? ?([ap])\\.?m\\.?");
 
     private TimesOfDay() {}
 
-    /** Whether a value is meant as a time of day, and not as an offset. */
+    /// Whether a value is meant as a time of day, and not as an offset.
     static boolean isMeant(String value) {
         return value.contains(":") || HALF_OF_DAY.matcher(value).matches();
     }
 
-    /** The time since midnight of a value such as {@code 3:25}, {@code 3:25 pm} or {@code 10:54:28.342}. */
+    /// The time since midnight of a value such as `3:25`, `3:25 pm` or `10:54:28.342`.
     static Duration parse(String value) {
         Matcher half = HALF_OF_DAY.matcher(value);
         String time = value;
@@ -64,14 +62,14 @@ final class TimesOfDay {
         }
     }
 
-    /** Whether valid times lie closer together on a dial of twelve hours, although not all of them say am or pm. */
+    /// Whether valid times lie closer together on a dial of twelve hours, although not all of them say am or pm.
     static boolean mayBeClockFaces(List<String> values) {
         List<Duration> times = Lists.transform(values, TimesOfDay::parse);
         return !values.stream().allMatch(HALF_OF_DAY.asMatchPredicate())
                 && spreadNanos(times, DAY.dividedBy(2)) < spreadNanos(times, DAY);
     }
 
-    /** The shortest arc of a dial that contains all times. */
+    /// The shortest arc of a dial that contains all times.
     private static long spreadNanos(List<Duration> times, Duration dial) {
         return times.stream()
                 .mapToLong(first -> times.stream()
@@ -82,14 +80,12 @@ final class TimesOfDay {
                 .orElse(0);
     }
 
-    /**
-     * The new offsets by the names of their groups.
-     *
-     * @param shown the times of day by the names of their groups; not empty
-     * @param relative the groups whose offsets surely count from the first time of day, as typed durations do. Any
-     *     other clock that is far ahead shows a time of day already
-     * @param latency the delay of each message
-     */
+    /// The new offsets by the names of their groups.
+    ///
+    /// @param shown the times of day by the names of their groups; not empty
+    /// @param relative the groups whose offsets surely count from the first time of day, as typed durations do. Any
+    ///     other clock that is far ahead shows a time of day already
+    /// @param latency the delay of each message
     static Map<String, String> offsets(
             ImmutableList<Group> groups, Map<String, Duration> shown, Set<String> relative, Duration latency) {
         Map<String, Duration> atStart = new LinkedHashMap<>();
@@ -118,7 +114,7 @@ final class TimesOfDay {
         return texts;
     }
 
-    /** How far the clocks of the named groups are ahead of the clock of the group {@code first}. */
+    /// How far the clocks of the named groups are ahead of the clock of the group `first`.
     static Map<String, String> offsetsFrom(String first, List<String> names, List<Group> groups) {
         Map<String, Range<Duration>> offsets = Maps.transformValues(
                 Maps.uniqueIndex(groups, Group::name), group -> group.clock().offset());
@@ -135,7 +131,7 @@ final class TimesOfDay {
         return program.algorithm().transport(program.config()).kind() == Transport.Kind.STREAM;
     }
 
-    /** 23:59 and 0:01 are two minutes apart. */
+    /// 23:59 and 0:01 are two minutes apart.
     private static Duration onNearestDay(Duration time, Duration other) {
         return time.plusDays(Math.round((double) other.minus(time).toNanos() / DAY.toNanos()));
     }

@@ -21,20 +21,19 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/**
- * Executes runs on a cluster. Batches wait there from the beginning, since a cluster may start machines only on demand.
- */
+/// Executes runs on a cluster. Batches wait there from the beginning, since a cluster may start machines only on
+/// demand.
 public final class ClusterExecutor implements RunExecutor {
 
-    /** More than one, so that the next batch already waits when a processor becomes free. */
+    /// More than one, so that the next batch already waits when a processor becomes free.
     private static final int BATCHES_PER_PROCESSOR = 3;
 
     private static final int BATCHES_MAX = 1024;
 
-    /** The largest batch. It keeps both the overhead of a batch and the work that is lost with a machine small. */
+    /// The largest batch. It keeps both the overhead of a batch and the work that is lost with a machine small.
     private static final int RUNS_MAX = 1000;
 
-    /** A run of programs takes up to many seconds. */
+    /// A run of programs takes up to many seconds.
     private static final int PROGRAM_RUNS_MAX = 4;
 
     private final Cluster cluster;
@@ -43,25 +42,23 @@ public final class ClusterExecutor implements RunExecutor {
     private final AtomicLong finished = new AtomicLong();
     private final Confirmation confirmation = new Confirmation(this::stopIfOver);
 
-    /** The archives that were sent, by the definitions of their scenarios. */
+    /// The archives that were sent, by the definitions of their scenarios.
     private final Map<String, ProgramArchive> archives = new HashMap<>();
 
-    /** Has their files, once there are any. */
+    /// Has their files, once there are any.
     private volatile Optional<Path> folder = Optional.empty();
 
-    /**
-     * Creates an executor.
-     *
-     * @param directory the one from which the paths of scenarios start
-     * @param isOver whether the cluster was closed before the runs had finished
-     */
+    /// Creates an executor.
+    ///
+    /// @param directory the one from which the paths of scenarios start
+    /// @param isOver whether the cluster was closed before the runs had finished
     public ClusterExecutor(Cluster cluster, Path directory, BooleanSupplier isOver) {
         this.directory = directory;
         this.cluster = cluster;
         this.isOver = isOver;
     }
 
-    /** Whether the cluster has not given this program a processor yet. */
+    /// Whether the cluster has not given this program a processor yet.
     public boolean isWaiting() {
         return finished.get() == 0 && cluster.processors() == 0;
     }
@@ -71,7 +68,7 @@ public final class ClusterExecutor implements RunExecutor {
         return Math.min(BATCHES_MAX, BATCHES_PER_PROCESSOR * Math.max(1, cluster.processors()));
     }
 
-    /** Batches grow with the runs done, so that the first machine leaves work for those that join later. */
+    /// Batches grow with the runs done, so that the first machine leaves work for those that join later.
     @Override
     public int batchMax() {
         return (int) Math.min(folder.isPresent() ? PROGRAM_RUNS_MAX : RUNS_MAX, 1 + finished.get() / jobs());
@@ -107,7 +104,7 @@ public final class ClusterExecutor implements RunExecutor {
         }
     }
 
-    /** Sends the files of a scenario's programs, unless the cluster has them. */
+    /// Sends the files of a scenario's programs, unless the cluster has them.
     private synchronized ProgramArchive sent(Scenario scenario, String definition) {
         ProgramArchive archive = archives.get(definition);
         if (archive == null) {
@@ -128,10 +125,8 @@ public final class ClusterExecutor implements RunExecutor {
         return archive;
     }
 
-    /**
-     * On a worker, a program would just miss a file that was not sent, and give another result. So one run is made
-     * here.
-     */
+    /// On a worker, a program would just miss a file that was not sent, and give another result. So one run is made
+    /// here.
     private void requireHashedFiles(Scenario scenario) {
         RunResult result = ScenarioRun.evaluate(scenario, this::stopIfOver);
         if (result.metrics().containsKey(RunState.UNHASHED)) {

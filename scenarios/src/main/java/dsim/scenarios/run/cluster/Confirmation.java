@@ -10,10 +10,8 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Repeats the first failure of a cluster on this machine. A program can notice where it runs, for example by listing
- * its folder. That could hide a failure too, so for programs the first run with each outcome is repeated.
- */
+/// Repeats the first failure of a cluster on this machine. A program can notice where it runs, for example by listing
+/// its folder. That could hide a failure too, so for programs the first run with each outcome is repeated.
 final class Confirmation {
 
     private final TraceSink interruption;
@@ -24,12 +22,10 @@ final class Confirmation {
         this.interruption = interruption;
     }
 
-    /**
-     * Whether a run of the cluster may be stored; false if its repetition was interrupted. Other batches wait here
-     * meanwhile.
-     *
-     * @throws ProgramException if this run, or an earlier one, is different on this machine
-     */
+    /// Whether a run of the cluster may be stored; false if its repetition was interrupted. Other batches wait here
+    /// meanwhile.
+    ///
+    /// @throws ProgramException if this run, or an earlier one, is different on this machine
     synchronized boolean accepts(Scenario scenario, Trial<?> trial, JudgedRun remote) {
         boolean isInDoubt = remote.countsAs() == RunOutcome.FAIL || scenario.hasPrograms();
         if (refusal.isEmpty() && isInDoubt && !confirmed.contains(remote.countsAs())) {

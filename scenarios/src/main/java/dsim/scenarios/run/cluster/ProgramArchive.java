@@ -21,19 +21,17 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/**
- * The files of a scenario's programs on their way to other machines. The archive has those that a record hashes, under
- * their absolute paths, so that relative paths between them hold.
- *
- * @param name the name of the archive's file, which follows from its content
- * @param directory the one from which the paths of the scenario start
- * @param languages such as {@code Python 3.11.7}
- * @param files as in {@link ProgramVersion}
- */
+/// The files of a scenario's programs on their way to other machines. The archive has those that a record hashes, under
+/// their absolute paths, so that relative paths between them hold.
+///
+/// @param name the name of the archive's file, which follows from its content
+/// @param directory the one from which the paths of the scenario start
+/// @param languages such as `Python 3.11.7`
+/// @param files as in [ProgramVersion]
 record ProgramArchive(String name, String directory, String languages, ImmutableMap<String, String> files)
         implements Serializable {
 
-    /** Writes the archive of a scenario into a folder, unless it is there. */
+    /// Writes the archive of a scenario into a folder, unless it is there.
     static ProgramArchive pack(Scenario scenario, Path directory, Path folder) throws IOException {
         ProgramVersion version = ProgramVersion.of(scenario).orElseThrow();
         Set<Path> paths = ProgramVersion.pathsOf(scenario);
@@ -52,7 +50,7 @@ record ProgramArchive(String name, String directory, String languages, Immutable
         return new ProgramArchive(name, directory.toRealPath().toString(), version.languagesInWords(), version.files());
     }
 
-    /** Unpacks the archive beside itself, once, and returns the loader of a scenario's text and of these files. */
+    /// Unpacks the archive beside itself, once, and returns the loader of a scenario's text and of these files.
     ResourceLoader unpack(Path archive, String file, String definition) throws IOException {
         Path root = archive.resolveSibling(name + ".files").toAbsolutePath();
         extract(archive, root);
@@ -102,11 +100,9 @@ record ProgramArchive(String name, String directory, String languages, Immutable
         Files.move(draft, root, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /**
-     * Checks that a scenario has the same programs on this machine.
-     *
-     * @throws ProgramException if its runs could differ
-     */
+    /// Checks that a scenario has the same programs on this machine.
+    ///
+    /// @throws ProgramException if its runs could differ
     void requireSameIn(Scenario scenario) {
         ProgramVersion here = ProgramVersion.of(scenario).orElseThrow();
         if (!here.languagesInWords().equals(languages)) {

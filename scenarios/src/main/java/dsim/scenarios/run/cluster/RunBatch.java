@@ -23,15 +23,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Runs of a scenario as a task for another machine.
- *
- * @param name the name of the scenario
- * @param definition the resolved scenario as YAML
- * @param end the virtual time at which the runs stop, which may differ from the end in the definition; empty if there
- *     is none
- * @param programs empty if there are none
- */
+/// Runs of a scenario as a task for another machine.
+///
+/// @param name the name of the scenario
+/// @param definition the resolved scenario as YAML
+/// @param end the virtual time at which the runs stop, which may differ from the end in the definition; empty if there
+///     is none
+/// @param programs empty if there are none
 record RunBatch<R extends Serializable>(
         String name,
         String definition,
@@ -41,16 +39,14 @@ record RunBatch<R extends Serializable>(
         Trial<R> trial)
         implements Cluster.Task {
 
-    /**
-     * The result of the task.
-     *
-     * @param refusal why the programs of the scenario cannot run; otherwise empty
-     * @param error an exception in dsim or in the user's algorithm; otherwise empty
-     */
+    /// The result of the task.
+    ///
+    /// @param refusal why the programs of the scenario cannot run; otherwise empty
+    /// @param error an exception in dsim or in the user's algorithm; otherwise empty
     private record Result<R extends Serializable>(
             ImmutableList<R> extracts, String refusal, ImmutableList<Thrown> error) implements Serializable {}
 
-    /** A copy of an exception, with its text, its stack trace and its causes. The original may not be serializable. */
+    /// A copy of an exception, with its text, its stack trace and its causes. The original may not be serializable.
     private static final class Thrown extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -131,12 +127,10 @@ record RunBatch<R extends Serializable>(
         return bytes.toByteArray();
     }
 
-    /**
-     * Reads the result of {@link #call}.
-     *
-     * @throws ProgramException if the programs of the scenario cannot run there
-     * @throws IllegalStateException if dsim or the user's algorithm has thrown an exception there
-     */
+    /// Reads the result of [#call].
+    ///
+    /// @throws ProgramException if the programs of the scenario cannot run there
+    /// @throws IllegalStateException if dsim or the user's algorithm has thrown an exception there
     @SuppressWarnings("unchecked") // written by call
     ImmutableList<R> extracts(byte[] bytes) {
         Result<R> result;

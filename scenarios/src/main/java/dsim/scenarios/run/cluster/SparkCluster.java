@@ -13,25 +13,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/**
- * An Apache Spark cluster. Each task is a job of its own, so that new ones can depend on the results of others.
- *
- * <p>Spark is called by reflection: dsim is built and shipped without it, and uses the version that the user has.
- */
+/// An Apache Spark cluster. Each task is a job of its own, so that new ones can depend on the results of others.
+///
+/// Spark is called by reflection: dsim is built and shipped without it, and uses the version that the user has.
 public final class SparkCluster implements Cluster {
 
     private final ClassLoader spark;
     private final String master;
 
-    /** The {@code JavaSparkContext}. */
+    /// The `JavaSparkContext`.
     private final Object context;
 
-    /** A Spark {@code Function} that does a task. */
+    /// A Spark `Function` that does a task.
     private final Object function;
 
     private volatile boolean isClosed;
 
-    /** The body of {@link #function}, which travels to the executors. */
+    /// The body of [#function], which travels to the executors.
     private record TaskCall() implements InvocationHandler, Serializable {
 
         @Override
@@ -53,16 +51,14 @@ public final class SparkCluster implements Cluster {
         }
     }
 
-    /**
-     * Connects to a cluster. System properties {@code spark.*} add to the configuration.
-     *
-     * @param spark loads the classes of Spark
-     * @param master such as {@code spark://127.0.0.1:7077}
-     * @param defaults the settings that no system property has
-     * @param jars what the tasks need
-     * @throws ClusterException if the master does not accept this program
-     * @throws ReflectiveOperationException if there is no Spark, or it cannot start with these settings
-     */
+    /// Connects to a cluster. System properties `spark.*` add to the configuration.
+    ///
+    /// @param spark loads the classes of Spark
+    /// @param master such as `spark://127.0.0.1:7077`
+    /// @param defaults the settings that no system property has
+    /// @param jars what the tasks need
+    /// @throws ClusterException if the master does not accept this program
+    /// @throws ReflectiveOperationException if there is no Spark, or it cannot start with these settings
     public SparkCluster(ClassLoader spark, String master, Map<String, String> defaults, List<String> jars)
             throws ReflectiveOperationException {
         this.spark = spark;
@@ -165,7 +161,7 @@ public final class SparkCluster implements Cluster {
         return spark.loadClass("org.apache.spark." + name);
     }
 
-    /** Calls the public method of that name which takes the arguments. */
+    /// Calls the public method of that name which takes the arguments.
     private static Object call(Object target, String name, Object... arguments) throws ReflectiveOperationException {
         return Arrays.stream(target.getClass().getMethods())
                 .filter(method -> method.getName().equals(name) && takes(method, arguments))

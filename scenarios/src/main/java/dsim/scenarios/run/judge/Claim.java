@@ -1,7 +1,6 @@
 package dsim.scenarios.run.judge;
 
 import dsim.check.Bound;
-import dsim.check.Condition;
 import dsim.check.Expectation;
 import dsim.check.Linearizable;
 import dsim.check.Verdict;
@@ -11,18 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * An expectation of a scenario during a run.
- *
- * @param grace the {@linkplain Condition#grace grace} of its condition
- * @param isOfPrograms whether its facts are read from the output of programs
- */
+/// An expectation of a scenario during a run.
+///
+/// @param grace the [grace][dsim.check.Condition#grace] of its condition
+/// @param isOfPrograms whether its facts are read from the output of programs
 public record Claim(ExpectationSpec spec, Expectation expectation, Optional<Duration> grace, boolean isOfPrograms) {
 
-    /**
-     * The verdict after the last state has outlasted every deadline, window and grace; empty if the check allows no
-     * such time.
-     */
+    /// The verdict after the last state has outlasted every deadline, window and grace; empty if the check allows no
+    /// such time.
     Optional<Verdict> verdictIfNothingChanges(long fromNanos) {
         Optional<Duration> allowed = spec.timeAllowed().or(spec::finalWindow);
         if (allowed.isEmpty() && grace.isEmpty() && spec.trigger().isEmpty()) {
@@ -37,10 +32,8 @@ public record Claim(ExpectationSpec spec, Expectation expectation, Optional<Dura
         return Optional.of(verdict(laterNanos));
     }
 
-    /**
-     * A check that has examined nothing is no failure, such as a history that is empty or undecided. The exception is a
-     * count of 0 below its bound, unless the rules of programs may have missed all.
-     */
+    /// A check that has examined nothing is no failure, such as a history that is empty or undecided. The exception is
+    /// a count of 0 below its bound, unless the rules of programs may have missed all.
     Verdict verdict(long endNanos) {
         Verdict own = expectation.verdict(endNanos);
         boolean isOpen = own.evaluated() == 0 && (isOfPrograms || !(expectation instanceof Bound));
@@ -83,11 +76,9 @@ public record Claim(ExpectationSpec spec, Expectation expectation, Optional<Dura
                 verdict.facts());
     }
 
-    /**
-     * The outcome of a run, for all commands: it passes only if each check has passed with evidence.
-     *
-     * @param lacksEvidence whether something else was not tested, such as a fault
-     */
+    /// The outcome of a run, for all commands: it passes only if each check has passed with evidence.
+    ///
+    /// @param lacksEvidence whether something else was not tested, such as a fault
     public static Status outcome(List<Verdict> verdicts, boolean lacksEvidence) {
         if (!verdicts.stream().allMatch(Verdict::holds)) {
             return Status.FAIL;

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Follows all expectations of a scenario during one run, and gives their verdicts at its end. */
+/// Follows all expectations of a scenario during one run, and gives their verdicts at its end.
 public final class Claims {
 
     private final Scenario scenario;
@@ -42,15 +42,13 @@ public final class Claims {
     private final List<TraceSink> deadlines = new ArrayList<>();
     private final ImmutableList<WaitingFault> waitingFaults;
 
-    /** The periods of the faults so far. Unless the host {@linkplain #follow reports them}, they are as planned. */
+    /// The periods of the faults so far. Unless the host [reports them][#follow], they are as planned.
     private Supplier<List<FaultPeriod>> periods;
 
-    /**
-     * Prepares the checks of a run that has not started.
-     *
-     * @param conditions creates the condition of a check
-     * @param metrics finds a metric of the run, which receives the events elsewhere
-     */
+    /// Prepares the checks of a run that has not started.
+    ///
+    /// @param conditions creates the condition of a check
+    /// @param metrics finds a metric of the run, which receives the events elsewhere
     public Claims(
             Scenario scenario, Function<Check<?>, Condition> conditions, Function<MetricDefinition, Metric> metrics) {
         this.scenario = scenario;
@@ -123,7 +121,7 @@ public final class Claims {
                 ProgramConfig.class.isAssignableFrom(check.algorithm().config()));
     }
 
-    /** Creates a check with deadlines, and adds its sink. */
+    /// Creates a check with deadlines, and adds its sink.
     private Eventually deadline(String name, Condition condition, ExpectationSpec.Eventually claim) {
         if (scenario.faults().entries().stream().anyMatch(FaultSchedule.Entry::isRandom)) {
             Participants participants = new Participants(scenario, claim.check());
@@ -150,28 +148,28 @@ public final class Claims {
         return check;
     }
 
-    /** The sinks that evaluate the state before an event. They must be called before all other sinks. */
+    /// The sinks that evaluate the state before an event. They must be called before all other sinks.
     public List<TraceSink> deadlines() {
         return deadlines;
     }
 
-    /** The sinks that must be called after the aggregates which the conditions read. */
+    /// The sinks that must be called after the aggregates which the conditions read.
     public List<TraceSink> sinks() {
         return sinks;
     }
 
-    /** Adds the conditions of faults to a plan that has the {@link #sinks} already. */
+    /// Adds the conditions of faults to a plan that has the [#sinks] already.
     public void addFaultConditions(Simulation.Builder plan) {
         waitingFaults.forEach(fault ->
                 fault.addTo(plan, Iterables.filter(Lists.transform(claims, Claim::expectation), Eventually.class)));
     }
 
-    /** Lets the deadlines see when the faults have really begun, and which nodes they have hit. */
+    /// Lets the deadlines see when the faults have really begun, and which nodes they have hit.
     public void follow(Supplier<FaultReport> faults) {
         periods = () -> FaultPeriod.in(faults.get());
     }
 
-    /** Whether a check has failed already. */
+    /// Whether a check has failed already.
     public boolean hasFailed() {
         return claims.stream().anyMatch(claim -> claim.expectation().hasFailed());
     }
@@ -180,7 +178,7 @@ public final class Claims {
         return goals;
     }
 
-    /** The verdicts in the order of the scenario. The sinks must have learned of the end. */
+    /// The verdicts in the order of the scenario. The sinks must have learned of the end.
     public List<Verdict> verdicts(Ending ending, long endNanos) {
         long calmNanos = scenario.faults().end().toNanos();
         return claims.stream()
@@ -188,7 +186,7 @@ public final class Claims {
                 .toList();
     }
 
-    /** Warns of programs that a check is about, but that have reported nothing. */
+    /// Warns of programs that a check is about, but that have reported nothing.
     public List<String> warnings() {
         return silentNodes.stream()
                 .flatMap(each -> each.warning(scenario).stream())

@@ -16,12 +16,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Keeps checks from passing on the remainder if dsim has cut, or could not place, something that they would have read.
- */
+/// Keeps checks from passing on the remainder if dsim has cut, or could not place, something that they would have read.
 public record GapsInEvidence(ImmutableList<Gap> gaps) {
 
-    /** Returns the gap that leaves a check undecided, given whether the check holds on the remainder. */
+    /// Returns the gap that leaves a check undecided, given whether the check holds on the remainder.
     public Optional<Gap> affecting(ExpectationSpec claim, boolean holds) {
         boolean isOpen = holds && reader(claim).needsEverything();
         return gaps.stream()
@@ -36,12 +34,10 @@ public record GapsInEvidence(ImmutableList<Gap> gaps) {
                 .orElse(verdict);
     }
 
-    /**
-     * Keeps a check from passing just because a program has given up. This concerns {@code never-prints}, and the only
-     * check of a scenario that has none of its own. A scenario expects an exit if it demands the last line before it.
-     *
-     * @param claims all checks of the scenario
-     */
+    /// Keeps a check from passing just because a program has given up. This concerns `never-prints`, and the only check
+    /// of a scenario that has none of its own. A scenario expects an exit if it demands the last line before it.
+    ///
+    /// @param claims all checks of the scenario
     public Verdict afterExits(
             ExpectationSpec claim,
             Verdict verdict,
@@ -80,7 +76,7 @@ public record GapsInEvidence(ImmutableList<Gap> gaps) {
                 .advising(gap.advice());
     }
 
-    /** Warns of the gaps beside failed checks, which they may explain. A vacuous check names its gap itself. */
+    /// Warns of the gaps beside failed checks, which they may explain. A vacuous check names its gap itself.
     public List<String> warnings(List<ExpectationSpec> claims, List<Verdict> verdicts) {
         return IntStream.range(0, claims.size())
                 .filter(i -> !verdicts.get(i).holds())

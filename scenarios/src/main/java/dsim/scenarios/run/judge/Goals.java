@@ -7,10 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * The conditions of a run's {@code eventually} and {@code finally} checks, which decide whether the run needs more
- * time.
- */
+/// The conditions of a run's `eventually` and `finally` checks, which decide whether the run needs more time.
 public final class Goals {
     private final List<Condition> conditions = new ArrayList<>();
     private final List<Long> notedProgress = new ArrayList<>();
@@ -26,7 +23,7 @@ public final class Goals {
         return conditions.stream().allMatch(Condition::holds);
     }
 
-    /** Whether an extended run is judged only one period after its first success. */
+    /// Whether an extended run is judged only one period after its first success.
     public boolean areRechecked() {
         return areRechecked;
     }
@@ -35,14 +32,14 @@ public final class Goals {
         return conditions.stream().anyMatch(Condition::expectsMoreWork);
     }
 
-    /** Notes how far the nodes have come. Only the first call counts. */
+    /// Notes how far the nodes have come. Only the first call counts.
     public void noteProgress() {
         if (notedProgress.isEmpty()) {
             conditions.forEach(goal -> notedProgress.add(goal.progress()));
         }
     }
 
-    /** Whether some goals are open, and the nodes have come closer to each open goal since their progress was noted. */
+    /// Whether some goals are open, and the nodes have come closer to each open goal since their progress was noted.
     public boolean areComingCloser() {
         return !notedProgress.isEmpty()
                 && !areReached()

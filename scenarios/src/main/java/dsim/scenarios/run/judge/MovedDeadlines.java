@@ -21,15 +21,13 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Moves the deadlines of one check in a run that has random faults. A deadline begins at its own event, or at the end
- * of the random faults if that is later, and it keeps its length.
- *
- * <p>That can move a deadline into another planned fault, from which the scenario never demanded so quick a recovery.
- * It can also move a deadline beyond the fault that causes a temporary condition. A miss of such a deadline is not
- * judged. If the condition never holds again, the same rules apply to a last deadline that ends with the run. A fault
- * among {@linkplain Participants bystanders} excuses nothing.
- */
+/// Moves the deadlines of one check in a run that has random faults. A deadline begins at its own event, or at the end
+/// of the random faults if that is later, and it keeps its length.
+///
+/// That can move a deadline into another planned fault, from which the scenario never demanded so quick a recovery. It
+/// can also move a deadline beyond the fault that causes a temporary condition. A miss of such a deadline is not
+/// judged. If the condition never holds again, the same rules apply to a last deadline that ends with the run. A fault
+/// among [bystanders][Participants] excuses nothing.
 final class MovedDeadlines implements TraceSink {
 
     private final ExpectationSpec.Eventually claim;
@@ -44,13 +42,11 @@ final class MovedDeadlines implements TraceSink {
     private boolean holds;
     private long endNanos;
 
-    /** When the condition last stopped holding, before the random faults were over. */
+    /// When the condition last stopped holding, before the random faults were over.
     private long brokenAt = -1;
 
-    /**
-     * Creates the check. If only random faults can cause its event, it is also judged with the seeds that lack the
-     * event.
-     */
+    /// Creates the check. If only random faults can cause its event, it is also judged with the seeds that lack the
+    /// event.
     MovedDeadlines(
             ExpectationSpec.Eventually claim,
             Condition condition,
@@ -76,15 +72,13 @@ final class MovedDeadlines implements TraceSink {
         check.reviewDoubts(this::review);
     }
 
-    /** The check, which has to get its events through this sink. */
+    /// The check, which has to get its events through this sink.
     Eventually check() {
         return check;
     }
 
-    /**
-     * A program may print its line only once, after the event that the plan causes. So a random event of the same kind
-     * neither demands the line nor makes it stale.
-     */
+    /// A program may print its line only once, after the event that the plan causes. So a random event of the same kind
+    /// neither demands the line nor makes it stale.
     @Override
     public void on(TraceEvent event) {
         if (!awaitsLine || !claim.after().isAt(event) || isPlanned(event)) {
@@ -130,10 +124,8 @@ final class MovedDeadlines implements TraceSink {
         };
     }
 
-    /**
-     * Whether all events of the plan came after the random faults. The deadline that was not judged then belongs to a
-     * random event.
-     */
+    /// Whether all events of the plan came after the random faults. The deadline that was not judged then belongs to a
+    /// random event.
     private boolean hasKeptPlannedDeadlines() {
         List<Long> events = Triggers.timesOf(claim.after(), planned());
         return !claim.after().equals(Trigger.CALM)
@@ -148,7 +140,7 @@ final class MovedDeadlines implements TraceSink {
                         && participants.areSeparatedBy(fault.line()));
     }
 
-    /** A heal counts only as the end of its cuts. */
+    /// A heal counts only as the end of its cuts.
     private boolean mayDisturb(FaultPeriod fault) {
         return fault.line().affected() > 0 && fault.kind() != FaultKind.HEAL && participants.areHitBy(fault.line());
     }
@@ -159,7 +151,7 @@ final class MovedDeadlines implements TraceSink {
                 || (event.kind() == TraceEvent.Kind.CRASH && lastsUntilPlannedCrash(now));
     }
 
-    /** A planned crash may take over the node of a random crash, without a further event. */
+    /// A planned crash may take over the node of a random crash, without a further event.
     private boolean lastsUntilPlannedCrash(long now) {
         long end = endOf(fault -> fault.isRandom()
                 && fault.fault().kind().takesDown()
@@ -169,7 +161,7 @@ final class MovedDeadlines implements TraceSink {
                 .anyMatch(crash -> now < crash.from() && crash.from() <= end);
     }
 
-    /** Whether a planned fault excuses a miss. Nothing excuses a deadline that begins where the plan has put it. */
+    /// Whether a planned fault excuses a miss. Nothing excuses a deadline that begins where the plan has put it.
     private boolean isDisturbed(long trigger, long deadline) {
         List<Long> events = Triggers.timesOf(claim.after(), planned());
         long begin = Math.max(trigger, overAt);
@@ -191,7 +183,7 @@ final class MovedDeadlines implements TraceSink {
         return false;
     }
 
-    /** Without a time limit, only a cut that lasts until the end leaves the nodes no chance. */
+    /// Without a time limit, only a cut that lasts until the end leaves the nodes no chance.
     private boolean overlaps(FaultPeriod fault, long from, long deadline) {
         return from <= deadline
                 && claim.within()
@@ -199,7 +191,7 @@ final class MovedDeadlines implements TraceSink {
                         .orElse(fault.kind().cuts() && fault.isInForceAt(deadline));
     }
 
-    /** Even an expected cut counts from its beginning, because it may take effect long after the deadline was met. */
+    /// Even an expected cut counts from its beginning, because it may take effect long after the deadline was met.
     private boolean hasBroken(FaultPeriod fault, long from) {
         return (fault.kind().cuts() ? fault.from() : from) <= brokenAt && brokenAt <= fault.to();
     }

@@ -24,22 +24,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Tells the nodes that matter to a check from the bystanders. The participants are the nodes that the check judges, and
- * all nodes that have exchanged messages with a participant, or have tried to.
- */
+/// Tells the nodes that matter to a check from the bystanders. The participants are the nodes that the check judges,
+/// and all nodes that have exchanged messages with a participant, or have tried to.
 final class Participants implements TraceSink {
     private static final ImmutableSet<TraceEvent.Kind> KINDS =
             Sets.immutableEnumSet(TraceEvent.Kind.SEND, TraceEvent.Kind.DROP, TraceEvent.Kind.DISCONNECT);
 
     private final Set<String> judged;
 
-    /** Messages matter only if a planned fault may hit a node that is not judged. */
+    /// Messages matter only if a planned fault may hit a node that is not judged.
     private final boolean needsMessages;
 
     private final SetMultimap<String, String> partners = LinkedHashMultimap.create();
 
-    /** The nodes to which each node has sent, or with which it has lost a connection. */
+    /// The nodes to which each node has sent, or with which it has lost a connection.
     private final SetMultimap<String, String> receivers = LinkedHashMultimap.create();
 
     Participants(Scenario scenario, Check<?> check) {
@@ -83,10 +81,8 @@ final class Participants implements TraceSink {
         return false;
     }
 
-    /**
-     * Whether a fault has hit a participant, or a link that participants need. If the nodes of the fault are unknown,
-     * it may have.
-     */
+    /// Whether a fault has hit a participant, or a link that participants need. If the nodes of the fault are unknown,
+    /// it may have.
     boolean areHitBy(FaultReport.Line fault) {
         Set<String> all = all();
         Optional<MessageIdentity> message = fault.entry().fault().singleMessage();
@@ -96,7 +92,7 @@ final class Participants implements TraceSink {
                 : nodes.stream().map(Address::host).anyMatch(all::contains);
     }
 
-    /** Whether a cut separates the judged nodes from each other, or from nodes to which they send. */
+    /// Whether a cut separates the judged nodes from each other, or from nodes to which they send.
     boolean areSeparatedBy(FaultReport.Line cut) {
         return hitsLinkOf(judged, receivers, cut);
     }

@@ -22,14 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The check {@code linearizable} for programs, whose clients may repeat a rejected write without saying so. If dsim
- * cannot know whether a client has done that, it judges both histories. The check passes or fails only if both have the
- * same verdict.
- */
+/// The check `linearizable` for programs, whose clients may repeat a rejected write without saying so. If dsim cannot
+/// know whether a client has done that, it judges both histories. The check passes or fails only if both have the same
+/// verdict.
 final class ProgramHistory implements Expectation, StateSink {
 
-    /** Takes the place of a rejection that is left out, because a verdict quotes operations by their positions. */
+    /// Takes the place of a rejection that is left out, because a verdict quotes operations by their positions.
     private static final Operation NO_OPERATION = new Operation.Failed(Long.MIN_VALUE);
 
     private record Caller(Address node, long id) {}
@@ -47,7 +45,7 @@ final class ProgramHistory implements Expectation, StateSink {
         this.model = model;
     }
 
-    /** Returns the check that suits the clients of a scenario. */
+    /// Returns the check that suits the clients of a scenario.
     static Expectation orPlain(Scenario scenario, String name, Linearizable.Model model) {
         boolean countsAttempts =
                 ProgramSettings.anyIn(scenario, settings -> settings.edition().has(Behaviour.COUNTED_ATTEMPTS));
@@ -94,12 +92,12 @@ final class ProgramHistory implements Expectation, StateSink {
                         "If the client never repeats a rejected write, the store is wrong. If it does, remove the rule with 'fail'");
     }
 
-    /** The history with only the attempts that are certain. */
+    /// The history with only the attempts that are certain.
     Linearizable certain() {
         return history(attempt -> attempt == OpenAttempt.CERTAIN);
     }
 
-    /** The history in which the selected rejected writes count as timeouts. */
+    /// The history in which the selected rejected writes count as timeouts.
     private Linearizable history(Predicate<OpenAttempt> isTimeout) {
         Linearizable history = new Linearizable(
                 name,

@@ -16,11 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Finds the running nodes that {@code agreement} or {@code same-order} has never heard from. A correct node need not
- * decide or deliver, so this is only a warning. But the node may also have reported a conflict in words that no rule
- * matches.
- */
+/// Finds the running nodes that `agreement` or `same-order` has never heard from. A correct node need not decide or
+/// deliver, so this is only a warning. But the node may also have reported a conflict in words that no rule matches.
 final class SilentNodes implements StateSink {
 
     private static final int NAMES_MAX = 5;
@@ -35,7 +32,7 @@ final class SilentNodes implements StateSink {
         this.fact = fact;
     }
 
-    /** Returns the sink for a check; empty if the check needs none. */
+    /// Returns the sink for a check; empty if the check needs none.
     static Optional<SilentNodes> of(Check<?> check) {
         return switch (check.name()) {
             case "agreement" -> Optional.of(new SilentNodes(check, WatchRule.Key.DECIDE));
@@ -63,7 +60,7 @@ final class SilentNodes implements StateSink {
                 : observation instanceof Property.Delivered || observation instanceof Property.DeliveredBy;
     }
 
-    /** Names the silent nodes. If all are silent, the check is vacuous and says so itself. */
+    /// Names the silent nodes. If all are silent, the check is vacuous and says so itself.
     Optional<String> warning(Scenario scenario) {
         List<Address> silent = scenario.nodes(this::shouldReport)
                 .filter(node -> running.contains(node) && !heard.contains(node))

@@ -13,15 +13,13 @@ import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.function.Function;
 
-/**
- * A fault with {@code when} during a run. As a sink, it passes the events to its condition.
- *
- * @param position of the fault in the schedule, from 0
- * @param fromNanos the time from which the condition receives events
- */
+/// A fault with `when` during a run. As a sink, it passes the events to its condition.
+///
+/// @param position of the fault in the schedule, from 0
+/// @param fromNanos the time from which the condition receives events
 record WaitingFault(int position, long lastingNanos, Condition condition, long fromNanos) implements TraceSink {
 
-    /** The waiting faults of a schedule. A fault that waits for a line ignores the lines before its earliest time. */
+    /// The waiting faults of a schedule. A fault that waits for a line ignores the lines before its earliest time.
     static ImmutableList<WaitingFault> in(FaultSchedule schedule, Function<Check<?>, Condition> conditions) {
         ImmutableList.Builder<WaitingFault> waiting = ImmutableList.builder();
         for (int i = 0; i < schedule.entries().size(); i++) {
@@ -37,7 +35,7 @@ record WaitingFault(int position, long lastingNanos, Condition condition, long f
         return waiting.build();
     }
 
-    /** Adds the condition to a plan. When the fault begins, the given checks learn that the calm comes later. */
+    /// Adds the condition to a plan. When the fault begins, the given checks learn that the calm comes later.
     void addTo(Simulation.Builder plan, Iterable<Eventually> checks) {
         plan.sink(this)
                 .when(position, condition, nanos -> checks.forEach(check -> check.postponeCalm(nanos + lastingNanos)));

@@ -11,14 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** Writes the event log of a run to a temporary file and publishes it atomically. */
+/// Writes the event log of a run to a temporary file and publishes it atomically.
 public final class EventFile implements TraceSink, Closeable {
 
     private final Path half;
     private final Path whole;
     private final PrintWriter lines;
 
-    /** Creates the event log of a directory. */
+    /// Creates the event log of a directory.
     EventFile(Path directory) throws IOException {
         Files.createDirectories(directory);
         this.half = RecordFolder.half(directory, RecordFolder.EVENTS);
@@ -32,11 +32,9 @@ public final class EventFile implements TraceSink, Closeable {
         lines.print('\n');
     }
 
-    /**
-     * Closes the log and moves it to its final name.
-     *
-     * @throws IOException if an event could not be written
-     */
+    /// Closes the log and moves it to its final name.
+    ///
+    /// @throws IOException if an event could not be written
     public void keep() throws IOException {
         boolean isBroken = lines.checkError();
         lines.close();
@@ -46,7 +44,7 @@ public final class EventFile implements TraceSink, Closeable {
         Files.move(half, whole, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Deletes the temporary file if the log was not published. */
+    /// Deletes the temporary file if the log was not published.
     @Override
     public void close() throws IOException {
         lines.close();

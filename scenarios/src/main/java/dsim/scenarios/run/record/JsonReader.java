@@ -9,10 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Reads JSON into maps, lists, texts, {@link BigDecimal}s, booleans, and {@link Optional#empty()} for null: what
- * {@link dsim.reports.print.JsonPrinter} prints.
- */
+/// Reads JSON into maps, lists, texts, [BigDecimal]s, booleans, and [Optional#empty()] for null: what
+/// [dsim.reports.print.JsonPrinter] prints.
 public final class JsonReader {
 
     private static final int DEPTH_MAX = 500;
@@ -20,11 +18,9 @@ public final class JsonReader {
 
     private JsonReader() {}
 
-    /**
-     * Parses a JSON document.
-     *
-     * @throws BrokenRecordException if it is not valid JSON
-     */
+    /// Parses a JSON document.
+    ///
+    /// @throws BrokenRecordException if it is not valid JSON
     public static Object read(String text) throws BrokenRecordException {
         if (text.isBlank()) {
             throw new BrokenRecordException("the text is empty");
@@ -45,11 +41,9 @@ public final class JsonReader {
         }
     }
 
-    /**
-     * Parses a JSON object.
-     *
-     * @throws BrokenRecordException if the text is something else
-     */
+    /// Parses a JSON object.
+    ///
+    /// @throws BrokenRecordException if the text is something else
     public static Map<?, ?> object(String text) throws BrokenRecordException {
         if (read(text) instanceof Map<?, ?> object) {
             return object;
@@ -57,11 +51,9 @@ public final class JsonReader {
         throw new BrokenRecordException("expected a JSON object");
     }
 
-    /**
-     * A member of an object.
-     *
-     * @throws BrokenRecordException if it is missing or not a string
-     */
+    /// A member of an object.
+    ///
+    /// @throws BrokenRecordException if it is missing or not a string
     public static String text(Map<?, ?> object, String name) throws BrokenRecordException {
         if (object.get(name) instanceof String text) {
             return text;
@@ -69,11 +61,9 @@ public final class JsonReader {
         throw new BrokenRecordException("the string '" + name + "' is missing");
     }
 
-    /**
-     * A member of an object.
-     *
-     * @throws BrokenRecordException if it is missing or not an integer from 0 to {@code max}
-     */
+    /// A member of an object.
+    ///
+    /// @throws BrokenRecordException if it is missing or not an integer from 0 to `max`
     public static long number(Map<?, ?> object, String name, long max) throws BrokenRecordException {
         if (!(object.get(name) instanceof BigDecimal number)) {
             throw new BrokenRecordException("the number '" + name + "' is missing");

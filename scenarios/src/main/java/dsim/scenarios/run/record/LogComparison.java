@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a run with a recorded event log, up to the first difference. */
+/// Compares a run with a recorded event log, up to the first difference.
 public final class LogComparison implements TraceSink, Closeable {
 
     private final boolean hasLog;
@@ -34,12 +34,10 @@ public final class LogComparison implements TraceSink, Closeable {
     private @Nullable Difference difference;
     private @Nullable IOException broken;
 
-    /**
-     * Opens a log. Invalid UTF-8 in the log is replaced, and so reported as a difference.
-     *
-     * @param file the log; if it is empty, the comparison reads no event and finds no difference
-     * @param isSameEvent compares a line of the log with a line of the run
-     */
+    /// Opens a log. Invalid UTF-8 in the log is replaced, and so reported as a difference.
+    ///
+    /// @param file the log; if it is empty, the comparison reads no event and finds no difference
+    /// @param isSameEvent compares a line of the log with a line of the run
     public LogComparison(Optional<Path> file, BiPredicate<String, String> isSameEvent) throws IOException {
         this.hasLog = file.isPresent();
         this.isSameEvent = isSameEvent;
@@ -99,11 +97,9 @@ public final class LogComparison implements TraceSink, Closeable {
         return ImmutableList.copyOf(Iterables.concat(before, ImmutableList.of(line.orElse("(no further event)"))));
     }
 
-    /**
-     * The first difference, after the run has ended; empty if there is none.
-     *
-     * @throws IOException if the log could not be read
-     */
+    /// The first difference, after the run has ended; empty if there is none.
+    ///
+    /// @throws IOException if the log could not be read
     Optional<Difference> difference() throws IOException {
         if (difference == null && broken == null) {
             compare(Optional.empty());

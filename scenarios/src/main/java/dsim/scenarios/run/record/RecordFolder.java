@@ -21,21 +21,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The directory with the record of one run: {@code run.json}, a copy of each Java file that the nodes run, and
- * optionally {@code events.jsonl}. Files are written atomically.
- *
- * @param directory the directory, which need not exist
- */
+/// The directory with the record of one run: `run.json`, a copy of each Java file that the nodes run, and optionally
+/// `events.jsonl`. Files are written atomically.
+///
+/// @param directory the directory, which need not exist
 public record RecordFolder(Path directory) {
 
-    /** The file name of the record. */
+    /// The file name of the record.
     public static final String RUN = "run.json";
 
-    /** The file name of the event log, with a JSON object per line. */
+    /// The file name of the event log, with a JSON object per line.
     public static final String EVENTS = "events.jsonl";
 
-    /** The suffix of temporary files. */
+    /// The suffix of temporary files.
     static final String HALF = ".half";
 
     private static final Pattern HALF_NAME = Pattern.compile(".*\\.([0-9]{1,18})" + Pattern.quote(HALF));
@@ -44,11 +42,9 @@ public record RecordFolder(Path directory) {
 
     private static final AtomicLong HALVES = new AtomicLong();
 
-    /**
-     * The first of {@code name}, {@code name-2}, {@code name-3}, ... that is free or already holds the same record.
-     *
-     * @throws IOException if the directories cannot be read
-     */
+    /// The first of `name`, `name-2`, `name-3`, ... that is free or already holds the same record.
+    ///
+    /// @throws IOException if the directories cannot be read
     public static RecordFolder forRun(Path parent, String name, String record) throws IOException {
         RecordFolder folder = new RecordFolder(parent.resolve(name));
         for (int number = 2; !folder.isFree() && !folder.keeps(record); number++) {
@@ -57,11 +53,9 @@ public record RecordFolder(Path directory) {
         return folder;
     }
 
-    /**
-     * Whether the directory is missing or empty. Temporary files of killed processes are ignored.
-     *
-     * @throws IOException if the path cannot be read or is not a directory
-     */
+    /// Whether the directory is missing or empty. Temporary files of killed processes are ignored.
+    ///
+    /// @throws IOException if the path cannot be read or is not a directory
     public boolean isFree() throws IOException {
         if (!Files.exists(directory)) {
             return true;
@@ -71,11 +65,9 @@ public record RecordFolder(Path directory) {
         }
     }
 
-    /**
-     * Whether the directory holds the same record, apart from the duration of the run.
-     *
-     * @param record the text of a record
-     */
+    /// Whether the directory holds the same record, apart from the duration of the run.
+    ///
+    /// @param record the text of a record
     public boolean keeps(String record) throws IOException {
         Path file = directory.resolve(RUN);
         if (!Files.isRegularFile(file)) {
@@ -90,33 +82,32 @@ public record RecordFolder(Path directory) {
         }
     }
 
-    /**
-     * The lines that do not depend on the duration of the run, without the changes that Git and editors make to a text.
-     */
+    /// The lines that do not depend on the duration of the run, without the changes that Git and editors make to a
+    /// text.
     private static Iterator<String> timeless(Stream<String> record) {
         return record.map(line -> SavedText.unmarked(line).strip())
                 .filter(line -> !line.isEmpty() && !TIMED_FIELD.matcher(line).matches())
                 .iterator();
     }
 
-    /** The path of the event log, if it exists. */
+    /// The path of the event log, if it exists.
     public Optional<Path> events() {
         return Optional.of(directory.resolve(EVENTS)).filter(Files::isRegularFile);
     }
 
-    /** Creates a new event log. */
+    /// Creates a new event log.
     public EventFile newEvents() throws IOException {
         removeAbandoned();
         return new EventFile(directory);
     }
 
-    /** A temporary name of a file that no other thread or process uses. */
+    /// A temporary name of a file that no other thread or process uses.
     static Path half(Path directory, String name) {
         return directory.resolve(name + "." + HALVES.incrementAndGet() + "."
                 + ProcessHandle.current().pid() + HALF);
     }
 
-    /** Deletes temporary files of killed processes. */
+    /// Deletes temporary files of killed processes.
     private void removeAbandoned() throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
@@ -132,11 +123,9 @@ public record RecordFolder(Path directory) {
         }
     }
 
-    /**
-     * Writes the record unless the directory has one. Of several processes that try at once, exactly one succeeds.
-     *
-     * @return whether the record was written
-     */
+    /// Writes the record unless the directory has one. Of several processes that try at once, exactly one succeeds.
+    ///
+    /// @return whether the record was written
     public boolean writeIfAbsent(String record) throws IOException {
         Files.createDirectories(directory);
         removeAbandoned();
@@ -161,10 +150,8 @@ public record RecordFolder(Path directory) {
         }
     }
 
-    /**
-     * Unlike a move, a link fails if its name is taken. Where the file system has no links, an empty file takes the
-     * name.
-     */
+    /// Unlike a move, a link fails if its name is taken. Where the file system has no links, an empty file takes the
+    /// name.
     private static void publish(Path half, Path whole) throws IOException {
         try {
             Files.createLink(whole, half);

@@ -21,15 +21,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The record of a run, stored as {@code run.json}. It allows to replay and verify the run.
- *
- * @param digest the digest of all events
- * @param marks the checkpoints of the digest
- */
+/// The record of a run, stored as `run.json`. It allows to replay and verify the run.
+///
+/// @param digest the digest of all events
+/// @param marks the checkpoints of the digest
 public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
 
-    /** The fields that are copied from the report. */
+    /// The fields that are copied from the report.
     private static final ImmutableSet<String> REPORTED = ImmutableSet.of(
             "scenario",
             "seed",
@@ -43,13 +41,13 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
             "faults",
             "metrics");
 
-    /** The last field: the SHA-256 of the file with this field empty. */
+    /// The last field: the SHA-256 of the file with this field empty.
     private static final String SEAL = "sha256";
 
-    /** This field comes after the results, because it is long. */
+    /// This field comes after the results, because it is long.
     private static final String HISTORY = "history";
 
-    /** The fields that do not follow from the run. */
+    /// The fields that do not follow from the run.
     private static final ImmutableSet<String> INCIDENTAL = ImmutableSet.of(
             "format",
             "build",
@@ -72,22 +70,18 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
         return new RunRecord(plan, result.digest(), result.marks());
     }
 
-    /**
-     * The content of the file: the data of the report, and the data needed for a replay.
-     *
-     * @param result the result of the recorded run
-     * @param wallMillis the wall-clock duration of the run in milliseconds
-     */
+    /// The content of the file: the data of the report, and the data needed for a replay.
+    ///
+    /// @param result the result of the recorded run
+    /// @param wallMillis the wall-clock duration of the run in milliseconds
     public String text(RunResult result, long wallMillis) {
         return text(result, wallMillis, ImmutableMap.of("dsim", plan.version()));
     }
 
-    /**
-     * Returns the text of a record, with further fields that identify the build of dsim.
-     *
-     * @param origin the further fields: {@code dsim}, and any of {@code format}, {@code build}, {@code revisions},
-     *     {@code programs}, {@code overrides}, {@code setAside}, {@code shipped} and {@code history}
-     */
+    /// Returns the text of a record, with further fields that identify the build of dsim.
+    ///
+    /// @param origin the further fields: `dsim`, and any of `format`, `build`, `revisions`, `programs`, `overrides`,
+    ///     `setAside`, `shipped` and `history`
     public String text(RunResult result, long wallMillis, Map<String, Object> origin) {
         return sealed(JsonPrinter.print(ImmutableMap.<String, Object>builder()
                 .putAll(Maps.filterKeys(origin, field -> !field.equals(HISTORY)))
@@ -103,19 +97,19 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
                 .buildOrThrow()));
     }
 
-    /** The text with a hash of all its other bytes. */
+    /// The text with a hash of all its other bytes.
     private static String sealed(String unsealed) {
         String hash =
                 Hashing.sha256().hashString(unsealed, StandardCharsets.UTF_8).toString();
         return SEALED.matcher(unsealed).replaceFirst("$1" + hash + "$2");
     }
 
-    /** The text of a record without the hash. */
+    /// The text of a record without the hash.
     private static String unsealed(String text) {
         return SEALED.matcher(text).replaceFirst("$1$2");
     }
 
-    /** Whether a record has a hash that matches its text. Line ends, indentation and a byte order mark do not count. */
+    /// Whether a record has a hash that matches its text. Line ends, indentation and a byte order mark do not count.
     public static boolean isIntact(String text) {
         if (!text.contains('"' + SEAL + '"')) {
             return false;
@@ -131,10 +125,8 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
         return SEALED.matcher(text).find() && sealed(unsealed(text)).equals(text);
     }
 
-    /**
-     * Undoes what Git and editors do to a text: a byte order mark, other line ends, and white space at the ends of
-     * lines.
-     */
+    /// Undoes what Git and editors do to a text: a byte order mark, other line ends, and white space at the ends of
+    /// lines.
     static String asWritten(String text) {
         return SavedText.unmarked(text)
                 .strip()
@@ -149,11 +141,9 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
         return states.toString();
     }
 
-    /**
-     * Parses the content of the file.
-     *
-     * @throws BrokenRecordException if it is incomplete or inconsistent
-     */
+    /// Parses the content of the file.
+    ///
+    /// @throws BrokenRecordException if it is incomplete or inconsistent
     public static RunRecord parse(String text) throws BrokenRecordException {
         Map<?, ?> root = JsonReader.object(SavedText.unmarked(text));
         String digest = JsonReader.text(root, "digest");
@@ -168,11 +158,9 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
         return new RunRecord(plan, digest, marks(root));
     }
 
-    /**
-     * The first field in which two records differ, apart from their builds and the duration of the runs.
-     *
-     * @throws BrokenRecordException if a record is invalid
-     */
+    /// The first field in which two records differ, apart from their builds and the duration of the runs.
+    ///
+    /// @throws BrokenRecordException if a record is invalid
     static Optional<String> differingField(String text, String other) throws BrokenRecordException {
         Map<?, ?> fields = JsonReader.object(text);
         Map<?, ?> others = JsonReader.object(other);

@@ -1,9 +1,7 @@
-/**
- * Writes the record of a simulated run, and compares a record with its replay.
- *
- * <p>Start reading at {@code RunRecord}, which is the content of {@code run.json}. {@code RecordFolder} and
- * {@code EventFile} write the files. {@code Replay} and {@code LogComparison} find the first difference of a replay.
- */
+/// Writes the record of a simulated run, and compares a record with its replay.
+///
+/// Start reading at `RunRecord`, which is the content of `run.json`. `RecordFolder` and `EventFile` write the files.
+/// `Replay` and `LogComparison` find the first difference of a replay.
 @NullMarked
 package dsim.scenarios.run.record;
 

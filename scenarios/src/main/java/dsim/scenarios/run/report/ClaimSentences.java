@@ -12,14 +12,14 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Optional;
 
-/** The sentences that the checks of a scenario carry as {@code says}. */
+/// The sentences that the checks of a scenario carry as `says`.
 final class ClaimSentences {
 
     private static final MathContext UPPER_BOUND = new MathContext(4, RoundingMode.CEILING);
 
     private ClaimSentences() {}
 
-    /** The sentences of the checks that were tested and hold. A run that ended early has none. */
+    /// The sentences of the checks that were tested and hold. A run that ended early has none.
     static ImmutableList<String> of(RunResult result) {
         ImmutableList<ExpectationSpec> claims = result.scenario().claims();
         ImmutableList.Builder<String> sentences = ImmutableList.builder();
@@ -35,7 +35,7 @@ final class ClaimSentences {
         return sentences.build();
     }
 
-    /** A sentence that no violation was seen is followed by what was examined. */
+    /// A sentence that no violation was seen is followed by what was examined.
     private static String evidence(ExpectationSpec claim, Verdict verdict) {
         return claim.isOfSafety()
                         && verdict.judged().isPresent()

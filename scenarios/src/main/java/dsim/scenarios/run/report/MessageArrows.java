@@ -8,16 +8,16 @@ import dsim.trace.TraceEvent;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Collects the messages of a short run as the arrows of a figure. */
+/// Collects the messages of a short run as the arrows of a figure.
 final class MessageArrows {
 
-    /** A figure with more arrows cannot be read. */
+    /// A figure with more arrows cannot be read.
     private static final int ARROWS_MAX = 60;
 
-    /** The number of dash patterns by which a figure tells the types apart. */
+    /// The number of dash patterns by which a figure tells the types apart.
     private static final int TYPES_MAX = 6;
 
-    /** The arrows by the id of their message. */
+    /// The arrows by the id of their message.
     private final Map<Long, Arrow> arrows = new LinkedHashMap<>();
 
     void on(TraceEvent event) {
@@ -32,10 +32,8 @@ final class MessageArrows {
         }
     }
 
-    /**
-     * Of duplicates, the first arrival counts. A message from another process begins when it arrives. A drop without a
-     * send, such as a refused request of the workload, is no message.
-     */
+    /// Of duplicates, the first arrival counts. A message from another process begins when it arrives. A drop without a
+    /// send, such as a refused request of the workload, is no message.
     private void note(TraceEvent event, String from, String to, Fate fate) {
         long now = event.timeNanos();
         Arrow known = arrows.get(event.message());
@@ -47,7 +45,7 @@ final class MessageArrows {
         }
     }
 
-    /** The arrows in the order of sending; none if they are too many, or of too many types. */
+    /// The arrows in the order of sending; none if they are too many, or of too many types.
     ImmutableList<Arrow> ifLegible() {
         long types = arrows.values().stream().map(Arrow::type).distinct().count();
         return arrows.size() <= ARROWS_MAX && types <= TYPES_MAX

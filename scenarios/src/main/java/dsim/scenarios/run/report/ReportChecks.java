@@ -15,7 +15,7 @@ import dsim.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
 
-/** The results of the checks in the report of a run. */
+/// The results of the checks in the report of a run.
 record ReportChecks(RunResult result) {
 
     Table table() {
@@ -35,7 +35,7 @@ record ReportChecks(RunResult result) {
                 .build();
     }
 
-    /** The evidence of each check, for JSON. */
+    /// The evidence of each check, for JSON.
     Section judged() {
         List<Map<String, ?>> checks = Lists.transform(
                 result.verdicts(),

@@ -22,10 +22,10 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The metrics in the report of a run. */
+/// The metrics in the report of a run.
 record ReportMetrics(RunResult result, World world) {
 
-    /** Metrics that are summarized in one sentence. */
+    /// Metrics that are summarized in one sentence.
     private static final ImmutableSet<String> IN_SENTENCE = ImmutableSet.of(
             "messages.sent",
             "messages.bytes",
@@ -55,7 +55,7 @@ record ReportMetrics(RunResult result, World world) {
         return new Facts("metrics", "Metrics", metrics.build());
     }
 
-    /** Programs have the metrics of all kinds of labs, of which most do not apply. */
+    /// Programs have the metrics of all kinds of labs, of which most do not apply.
     private boolean isOfPrograms(String metric) {
         return result.scenario().groups().stream()
                 .filter(Group::runsPrograms)
@@ -83,7 +83,7 @@ record ReportMetrics(RunResult result, World world) {
         return count == 0 ? "" : "; " + Numbers.counted(count, "TCP segment") + " retransmitted";
     }
 
-    /** Accounts for the remaining messages, if the counts do not add up. */
+    /// Accounts for the remaining messages, if the counts do not add up.
     private String balance() {
         boolean isSimulated = world == World.SIMULATED;
         return clause("messages.in-flight", isSimulated ? "in flight" : "in flight or to other programs")
@@ -114,7 +114,7 @@ record ReportMetrics(RunResult result, World world) {
         return new Value.Quantity(number, Measured.decimals(number), unit);
     }
 
-    /** All metrics, and then the results of a live command, one value per row. */
+    /// All metrics, and then the results of a live command, one value per row.
     Table data(Iterable<FoundNumber> results) {
         Table.Builder table = Table.titled(
                 "",
@@ -133,7 +133,7 @@ record ReportMetrics(RunResult result, World world) {
         return table.build();
     }
 
-    /** Whether anything has arrived, even bytes that were no message. */
+    /// Whether anything has arrived, even bytes that were no message.
     boolean hasReceived() {
         Measured dropped = result.metrics().get("dropped.by-reason");
         return !number("messages.delivered").equals("0")

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Sorts the sections that the algorithms and the command have made by their places in the report of a run. */
+/// Sorts the sections that the algorithms and the command have made by their places in the report of a run.
 final class ReportSections {
 
     private final List<Section> opening = new ArrayList<>();
@@ -43,27 +43,27 @@ final class ReportSections {
         }
     }
 
-    /** The player of a page, and the main results below it. */
+    /// The player of a page, and the main results below it.
     List<Section> opening() {
         return opening;
     }
 
-    /** The sections that explain a failure. */
+    /// The sections that explain a failure.
     List<Section> story() {
         return withoutAnswers(story);
     }
 
-    /** The pictures of rings and graphs. */
+    /// The pictures of rings and graphs.
     List<Section> topology() {
         return topology;
     }
 
-    /** The sections that have no other place. */
+    /// The sections that have no other place.
     List<Section> details() {
         return withoutAnswers(details);
     }
 
-    /** The page of a failure needs no timeline: it has the trail, and its diagram shows all faults and roles. */
+    /// The page of a failure needs no timeline: it has the trail, and its diagram shows all faults and roles.
     boolean isPageOfFailure() {
         return isPageOfFailure;
     }
@@ -78,10 +78,8 @@ final class ReportSections {
         details.removeAll(main);
     }
 
-    /**
-     * The sections that a page shows next to the player: a lab's boxes and arrows, the answer's tables, and the
-     * algorithms' chart if there is only one.
-     */
+    /// The sections that a page shows next to the player: a lab's boxes and arrows, the answer's tables, and the
+    /// algorithms' chart if there is only one.
     private static List<Section> mainResults(List<Section> own) {
         List<Section> ownCharts = own.stream().filter(Chart.class::isInstance).toList();
         List<Section> main = Lists.newArrayList(Iterables.filter(own, BoxDiagram.class));
@@ -92,7 +90,7 @@ final class ReportSections {
         return main;
     }
 
-    /** The tables of the report that its short answer shows too, in full or in part. */
+    /// The tables of the report that its short answer shows too, in full or in part.
     private static List<Section> tablesOfAnswer(List<Section> own) {
         List<Table> shown = ImmutableList.copyOf(Iterables.filter(Answer.in(own).evidence(), Table.class));
         return own.stream()

@@ -20,12 +20,12 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** The tables of the faults and the role changes in the report of a run. */
+/// The tables of the faults and the role changes in the report of a run.
 record ReportTimeline(RunResult result) {
 
     private static final int HOLDERS_MAX = 4;
 
-    /** The events of one instant, rounded to milliseconds. */
+    /// The events of one instant, rounded to milliseconds.
     private static final class Moment {
         private final long atNanos;
         private final List<String> faults = new ArrayList<>();
@@ -37,7 +37,7 @@ record ReportTimeline(RunResult result) {
         }
     }
 
-    /** Faults and role changes in order of time. A hidden table has no title, and appears only in JSON. */
+    /// Faults and role changes in order of time. A hidden table has no title, and appears only in JSON.
     Table table(boolean isHidden) {
         Map<Long, Moment> moments = new TreeMap<>();
         FaultText words = new FaultText(result.scenario());
@@ -75,7 +75,7 @@ record ReportTimeline(RunResult result) {
         return moments.computeIfAbsent(Math.round(nanos / 1e6), _ -> new Moment(nanos));
     }
 
-    /** The fault as the scenario states it, for programs that read the report. */
+    /// The fault as the scenario states it, for programs that read the report.
     private static String fault(FaultReport.Line line) {
         FaultSchedule.Entry entry = line.entry();
         String lasting = entry.lasting()
@@ -89,7 +89,7 @@ record ReportTimeline(RunResult result) {
         return holders.isEmpty() ? "none" : WordList.abridged(Lists.transform(holders, Address::host), HOLDERS_MAX);
     }
 
-    /** The faults as data for export. Readers see them in the timeline. */
+    /// The faults as data for export. Readers see them in the timeline.
     Table faults() {
         return Table.of("faults", "", result.ledger().lines())
                 .words("fault", "fault", line -> line.entry().text())

@@ -11,7 +11,7 @@ import dsim.scenarios.run.RunResult;
 import java.util.List;
 import java.util.Optional;
 
-/** The verdict in the report of a run, and the summary beside it. */
+/// The verdict in the report of a run, and the summary beside it.
 record ReportVerdict(RunResult result, Optional<String> unreachable) {
 
     Status status() {
@@ -40,7 +40,7 @@ record ReportVerdict(RunResult result, Optional<String> unreachable) {
         });
     }
 
-    /** A live run may pass although it has not tested a check. */
+    /// A live run may pass although it has not tested a check.
     private String passed(int all) {
         if (all == 1 && result.verdicts().getFirst().name().equals("always " + Programs.NO_EXCEPTION)) {
             return "no program raised an exception, but nothing else was checked. For 'watch' rules, checkers and"

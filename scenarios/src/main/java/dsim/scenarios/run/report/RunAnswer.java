@@ -40,7 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The answer of a run: what happened, what the algorithms say about it, and why it failed. */
+/// The answer of a run: what happened, what the algorithms say about it, and why it failed.
 final class RunAnswer {
 
     private static final int FEW_ROWS = 4;
@@ -51,10 +51,10 @@ final class RunAnswer {
     private static final int METHODS_MAX = 6;
     private static final int METRICS_MAX = 4;
 
-    /** The types of RMI's pings, answers and garbage collection, which outnumber the calls of a program. */
+    /// The types of RMI's pings, answers and garbage collection, which outnumber the calls of a program.
     private static final ImmutableSet<String> OF_RMI = ImmutableSet.of("Rmi", "Return", "dirty", "clean");
 
-    /** The keys of the sections that the trail of a failure makes needless in a short answer. */
+    /// The keys of the sections that the trail of a failure makes needless in a short answer.
     private static final ImmutableSet<String> IN_TRAIL = ImmutableSet.of("lastLines", "lostData");
 
     private final RunResult result;
@@ -62,7 +62,7 @@ final class RunAnswer {
     private final StoryRows rows;
     private final boolean isLive;
 
-    /** Whether the scenario's question heads the report. It then describes the network already. */
+    /// Whether the scenario's question heads the report. It then describes the network already.
     private final boolean showsQuestion;
 
     RunAnswer(RunResult result, boolean isLive, boolean showsQuestion) {
@@ -74,12 +74,10 @@ final class RunAnswer {
         this.rows = new StoryRows(story, result.virtualNanos());
     }
 
-    /**
-     * The answer.
-     *
-     * @param own the answers of the run's algorithms; without one, their metrics and messages take its place
-     * @param hasOwnFaults whether the user has changed the faults, and so wants to know what follows them
-     */
+    /// The answer.
+    ///
+    /// @param own the answers of the run's algorithms; without one, their metrics and messages take its place
+    /// @param hasOwnFaults whether the user has changed the faults, and so wants to know what follows them
     Answer with(Answer own, boolean hasOwnFaults) {
         List<String> onRoles = new ArrayList<>(story.winners());
         if (hasOwnFaults && onRoles.isEmpty() && Emphasis.CONCLUSION.in(own).isEmpty()) {
@@ -92,7 +90,7 @@ final class RunAnswer {
         return with(own, onRoles);
     }
 
-    /** The answer in one line. A line has no timeline, so it begins with the last holders of the roles. */
+    /// The answer in one line. A line has no timeline, so it begins with the last holders of the roles.
     String inOneLine() {
         Answer rest = with(Answer.in(result.sections()), story.gapsAndOverlaps(isLive));
         return String.join(" ", Iterables.concat(story.ends(), rest.sentences()));
@@ -108,10 +106,8 @@ final class RunAnswer {
         return Answer.in(List.of(answer, IgnoredSettings.answer(IgnoredSettings.in(result.sections()))));
     }
 
-    /**
-     * The given answer begins with the story of the first failure, which takes the place of the timeline and of the
-     * counts.
-     */
+    /// The given answer begins with the story of the first failure, which takes the place of the timeline and of the
+    /// counts.
     private Answer ofFailure(Answer own) {
         Verdict first = FailureStory.firstFailure(result).orElseThrow();
         if (EventLimit.isReportedBy(first)) {
@@ -145,7 +141,7 @@ final class RunAnswer {
                 Answer.of(silence)));
     }
 
-    /** Users cannot give their sentences an {@link Emphasis}, so a short answer keeps all of these sentences. */
+    /// Users cannot give their sentences an [Emphasis], so a short answer keeps all of these sentences.
     private boolean hasUsersAlgorithm() {
         return result.scenario().algorithms().stream()
                 .map(AlgorithmDefinition::config)
@@ -153,10 +149,8 @@ final class RunAnswer {
                         && !ProgramConfig.class.isAssignableFrom(config));
     }
 
-    /**
-     * A short answer shows one later failure of actors. It shows more for programs, whose authors have to mend each
-     * failure.
-     */
+    /// A short answer shows one later failure of actors. It shows more for programs, whose authors have to mend each
+    /// failure.
     private Answer laterFailures(Verdict first) {
         Answer later = Answer.of(FailureStory.exceptionFirst(result).stream()
                 .filter(verdict -> FailureStory.isFailure(verdict) && !verdict.equals(first))
@@ -170,14 +164,14 @@ final class RunAnswer {
                 : later.with(Emphasis.DETAIL, later.sentences().stream().skip(1).toList());
     }
 
-    /** Two metrics may have the same value by chance. */
+    /// Two metrics may have the same value by chance.
     private boolean isBound(Verdict verdict) {
         int position = result.verdicts().indexOf(verdict);
         return position < result.scenario().claims().size()
                 && result.scenario().claims().get(position).limitedMetric().isPresent();
     }
 
-    /** If the run has not passed, the reasons and the problems come first, and only the conclusion follows them. */
+    /// If the run has not passed, the reasons and the problems come first, and only the conclusion follows them.
     private Answer ofWholeRun(Answer own, List<String> onRoles) {
         Answer results = results(own, onRoles);
         List<String> reasons = result.isInterrupted() ? List.of(interruption()) : failures();
@@ -204,7 +198,7 @@ final class RunAnswer {
                 + ". This answer describes only the run so far.";
     }
 
-    /** An answer that marks no conclusion begins with it, apart from the problems of a run that has not passed. */
+    /// An answer that marks no conclusion begins with it, apart from the problems of a run that has not passed.
     private List<String> conclusion(Answer own) {
         List<String> marked = Emphasis.CONCLUSION.in(own);
         if (!marked.isEmpty() || result.outcome() == Status.PASS) {
@@ -239,7 +233,7 @@ final class RunAnswer {
                 Emphasis.DETAIL.of(retransmissions().map(clause -> clause + ".").orElse(""))));
     }
 
-    /** The effect of the network's random loss, as a clause; empty if the network has no such loss. */
+    /// The effect of the network's random loss, as a clause; empty if the network has no such loss.
     private String randomLoss() {
         if (isLive || result.scenario().network().base().loss().share() == 0) {
             return "";
@@ -261,10 +255,8 @@ final class RunAnswer {
         return segments == 0 ? Optional.empty() : Optional.of("TCP repeats " + Numbers.counted(segments, "segment"));
     }
 
-    /**
-     * The answer of a live command, with the failures of the run. The command knows of the nodes in other processes, so
-     * what the run has seen of roles and messages would mislead.
-     */
+    /// The answer of a live command, with the failures of the run. The command knows of the nodes in other processes,
+    /// so what the run has seen of roles and messages would mislead.
     Answer only(Answer ofCommand) {
         return Answer.in(List.of(
                 ofCommand,
@@ -273,7 +265,7 @@ final class RunAnswer {
                         ImmutableList.of())));
     }
 
-    /** The checks that keep the run from passing, or that a live run has left for the user to test. */
+    /// The checks that keep the run from passing, or that a live run has left for the user to test.
     private ImmutableList<String> failures() {
         return result.verdicts().stream()
                 .filter(verdict -> result.outcome() == Status.FAIL ? !verdict.holds() : verdict.isVacuous())
@@ -284,7 +276,7 @@ final class RunAnswer {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** The warnings that a short answer can do without. If a run has not passed, its first sentence says why. */
+    /// The warnings that a short answer can do without. If a run has not passed, its first sentence says why.
     static ImmutableList<String> needlessWarnings(RunResult result) {
         if (result.outcome() == Status.PASS) {
             return ImmutableList.of();
@@ -326,7 +318,7 @@ final class RunAnswer {
         return result.scenario().algorithms().stream().anyMatch(AlgorithmDefinition::answersWithMessages);
     }
 
-    /** A table with the observations of the first few checks. Failed ones get a sentence instead. */
+    /// A table with the observations of the first few checks. Failed ones get a sentence instead.
     private Table passedChecks() {
         int room = rows.count() > FEW_ROWS ? 0 : CHECKS_MAX;
         List<Verdict> passed = result.verdicts().stream()

@@ -28,17 +28,17 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The charts of a run: roles and faults over time, messages over time, delays, and metrics that are curves. */
+/// The charts of a run: roles and faults over time, messages over time, delays, and metrics that are curves.
 record RunCharts(RunResult result, RunTimeline observed) {
 
     private static final int LANES_MAX = 24;
     private static final int TYPES_MAX = 4;
     private static final int VALUES_MIN = 40;
 
-    /** The maximum number of time bins in a chart. */
+    /// The maximum number of time bins in a chart.
     private static final int BINS_MAX = 64;
 
-    /** The ratio of largest to smallest delay from which the axis is logarithmic. */
+    /// The ratio of largest to smallest delay from which the axis is logarithmic.
     private static final double LOG_FROM = 50;
 
     private static final String FLOW = "Messages over time";
@@ -68,7 +68,7 @@ record RunCharts(RunResult result, RunTimeline observed) {
         return sections.build();
     }
 
-    /** The figures for files. If the messages get no arrows, they get their chart, even if they are few. */
+    /// The figures for files. If the messages get no arrows, they get their chart, even if they are few.
     ImmutableList<Section> figures(UnaryOperator<String> names) {
         ImmutableList.Builder<Section> figures = ImmutableList.builder();
         if (!observed.arrows().isEmpty()) {
@@ -140,10 +140,8 @@ record RunCharts(RunResult result, RunTimeline observed) {
         return result.scenario().nodes().toList();
     }
 
-    /**
-     * The nodes to show: all if they are few, otherwise those that held a role or were down. In a live run, another
-     * program may hold a role too.
-     */
+    /// The nodes to show: all if they are few, otherwise those that held a role or were down. In a live run, another
+    /// program may hold a role too.
     private Set<Address> lanes() {
         Set<Address> all = new LinkedHashSet<>(nodes());
         result.roles().forEach(change -> all.addAll(change.holders()));
@@ -172,12 +170,12 @@ record RunCharts(RunResult result, RunTimeline observed) {
         return more > 0 ? ", the " + TYPES_MAX + " most frequent of " + types().size() : "";
     }
 
-    /** A chart of a handful of values says nothing. Without a title, it appears only in JSON. */
+    /// A chart of a handful of values says nothing. Without a title, it appears only in JSON.
     private static String title(String words, long values) {
         return values < VALUES_MIN ? "" : words;
     }
 
-    /** The message rate over time, by type. */
+    /// The message rate over time, by type.
     private Chart flow(String title) {
         double seen = result.virtualNanos() / (double) observed.binNanos();
         // A power of two, as the bins of the timeline: they stay whole or binary parts of a second.
@@ -217,7 +215,7 @@ record RunCharts(RunResult result, RunTimeline observed) {
                 .build();
     }
 
-    /** The chart of a metric: ratios as a curve over time, counts as a complementary distribution function. */
+    /// The chart of a metric: ratios as a curve over time, counts as a complementary distribution function.
     private static Chart curve(String name, Measured measured) {
         double[] x = measured.parts().keySet().stream()
                 .mapToDouble(Double::parseDouble)

@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Builds the report of one run, simulated or live: question, timeline, checks and metrics. */
+/// Builds the report of one run, simulated or live: question, timeline, checks and metrics.
 public final class RunReport {
 
     private final RunResult result;
@@ -60,7 +60,7 @@ public final class RunReport {
     private final List<String> warnings;
     private final List<Command> next = new ArrayList<>();
 
-    /** The kind of host on which a run took place. */
+    /// The kind of host on which a run took place.
     public enum World {
         SIMULATED("", "virtual"),
         LIVE("LIVE ", "real"),
@@ -75,61 +75,61 @@ public final class RunReport {
         }
     }
 
-    /** The report of a run in the simulator, unless {@link #in} names another place. */
+    /// The report of a run in the simulator, unless [#in] names another place.
     public RunReport(RunResult result) {
         this.result = result;
         this.scenario = result.scenario();
         this.warnings = new ArrayList<>(result.warnings());
     }
 
-    /** Sets where the run took place. */
+    /// Sets where the run took place.
     public RunReport in(World place) {
         world = place;
         return this;
     }
 
-    /** Leaves the seed out of the title. */
+    /// Leaves the seed out of the title.
     public RunReport withoutSeedInTitle() {
         hasSeedInTitle = false;
         return this;
     }
 
-    /** States that the remote peer was unreachable, and why. Such a run has not passed. */
+    /// States that the remote peer was unreachable, and why. Such a run has not passed.
     public RunReport unreachable(Optional<String> why) {
         unreachable = why;
         return this;
     }
 
-    /** Adds the wall-clock duration of the run. Without it, equal runs give equal reports. */
+    /// Adds the wall-clock duration of the run. Without it, equal runs give equal reports.
     public RunReport wallMillis(long millis) {
         wallMillis = Optional.of(millis);
         return this;
     }
 
-    /** Adds the values that override the scenario file, such as {@code 30%} for {@code network.loss}. */
+    /// Adds the values that override the scenario file, such as `30%` for `network.loss`.
     public RunReport overrides(ImmutableList<Fact> values) {
         overrides = values;
         return this;
     }
 
-    /** Adds the edits behind the overrides, so that the report shows them as the user has typed them. */
+    /// Adds the edits behind the overrides, so that the report shows them as the user has typed them.
     public RunReport edits(List<Edit> all) {
         edits = Optional.of(all);
         return this;
     }
 
-    /** States that the scenario may have been changed, so that its question does not head the report. */
+    /// States that the scenario may have been changed, so that its question does not head the report.
     public RunReport unknownOverrides() {
         areOverridesKnown = false;
         return this;
     }
 
-    /** Adds charts of what a timeline has observed. */
+    /// Adds charts of what a timeline has observed.
     public RunReport charts(RunTimeline timeline) {
         return charts(timeline, UnaryOperator.identity());
     }
 
-    /** Adds charts in which a function names the addresses of other programs. */
+    /// Adds charts in which a function names the addresses of other programs.
     public RunReport charts(RunTimeline timeline, UnaryOperator<String> names) {
         RunCharts drawn = new RunCharts(result, timeline);
         charts = drawn.sections();
@@ -137,19 +137,19 @@ public final class RunReport {
         return this;
     }
 
-    /** Adds the events that the player and the space-time diagram show, at the top of a page. */
+    /// Adds the events that the player and the space-time diagram show, at the top of a page.
     public RunReport diagram(Optional<SpaceTime> drawn) {
         diagram = drawn;
         return this;
     }
 
-    /** Adds sections after the algorithms' sections. */
+    /// Adds sections after the algorithms' sections.
     public RunReport sections(ImmutableList<Section> more) {
         sections = more;
         return this;
     }
 
-    /** Adds what the observer of a live command knows beside its sections. */
+    /// Adds what the observer of a live command knows beside its sections.
     public RunReport findingsOf(LiveObserver observer) {
         if (observer instanceof AdvisingObserver adviser) {
             foundNumbers = adviser.foundNumbers();
@@ -158,13 +158,13 @@ public final class RunReport {
         return this;
     }
 
-    /** Adds warnings about the scenario's files to the run's warnings. */
+    /// Adds warnings about the scenario's files to the run's warnings.
     public RunReport warnings(List<String> sentences) {
         warnings.addAll(0, sentences);
         return this;
     }
 
-    /** Adds a fact to those at the end. */
+    /// Adds a fact to those at the end.
     public RunReport fact(Fact fact) {
         facts.add(fact);
         return this;
@@ -220,7 +220,7 @@ public final class RunReport {
                 .build();
     }
 
-    /** The theory and the warnings. */
+    /// The theory and the warnings.
     private List<Section> remarks() {
         List<Section> remarks = new ArrayList<>();
         if (world == World.SIMULATED) {
@@ -238,7 +238,7 @@ public final class RunReport {
                 && (world == World.SIMULATED || !scenario.claims().isEmpty());
     }
 
-    /** The short form of a report leaves out the warnings that its answer makes needless. */
+    /// The short form of a report leaves out the warnings that its answer makes needless.
     private Answer withNeededWarnings(Answer answer) {
         List<String> needed = new ArrayList<>(warnings);
         return showsWarnings() && needed.removeAll(RunAnswer.needlessWarnings(result))
@@ -246,7 +246,7 @@ public final class RunReport {
                 : answer;
     }
 
-    /** The sections that a command has added are its result, unless they contain an answer. */
+    /// The sections that a command has added are its result, unless they contain an answer.
     Answer answer() {
         if (unreachable.isPresent()) {
             return hasEarlierResult ? Answer.in(sections) : Answer.of();
@@ -265,7 +265,7 @@ public final class RunReport {
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
     }
 
-    /** A check may fail at the end, or stay untested, only because the user has ended the run early. */
+    /// A check may fail at the end, or stay untested, only because the user has ended the run early.
     private Answer chosenEnd() {
         boolean isCut = edits.flatMap(Changes.in(overrides)::until).isPresent();
         boolean isUntested =
@@ -284,27 +284,27 @@ public final class RunReport {
                 && (section instanceof Facts || !section.title().isEmpty());
     }
 
-    /** The faults of a run and the changes of its roles in words, by their time in nanoseconds. */
+    /// The faults of a run and the changes of its roles in words, by their time in nanoseconds.
     public static ImmutableSortedMap<Long, String> story(RunResult result) {
         return new RunStory(result).moments();
     }
 
-    /** The answer of a simulated run in one line, which begins with the last holders of the roles. */
+    /// The answer of a simulated run in one line, which begins with the last holders of the roles.
     public static String answerLine(RunResult result) {
         return new RunAnswer(result, /* isLive= */ false, /* showsQuestion= */ false).inOneLine();
     }
 
-    /** All changes of the roles in words, however short, by their time in nanoseconds. */
+    /// All changes of the roles in words, however short, by their time in nanoseconds.
     public static ImmutableSortedMap<Long, String> roleChanges(RunResult result) {
         return new RunStory(result).roleChanges();
     }
 
-    /** Why a run of a scenario may be vacuous, as a clause. */
+    /// Why a run of a scenario may be vacuous, as a clause.
     public static String withoutEffect(Scenario scenario) {
         return "a fault had no effect" + (scenario.claims().isEmpty() ? "" : ", or a check had nothing to judge");
     }
 
-    /** A seed as a number, and as it was written. */
+    /// A seed as a number, and as it was written.
     public static Value seed(Seed seed) {
         return new Value.Whole(new BigInteger(seed.toString()), Optional.of(seed.text()));
     }
@@ -316,7 +316,7 @@ public final class RunReport {
                 + ", " + RunText.time(result.virtualNanos()) + " of " + world.time + " time";
     }
 
-    /** The question or the expected result. Only JSON contains a text that is known to be outdated. */
+    /// The question or the expected result. Only JSON contains a text that is known to be outdated.
     private Fact prose(String key, String label, String text) {
         if (!areOverridesKnown) {
             return new Fact(key, label + ", as written", text);

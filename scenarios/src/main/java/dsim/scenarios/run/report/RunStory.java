@@ -29,13 +29,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The few events of a run that a reader has to know, in words: its faults, and who holds its roles. The only changes
- * that it leaves out are short gaps, which it counts, and the short overlaps of handovers.
- */
+/// The few events of a run that a reader has to know, in words: its faults, and who holds its roles. The only changes
+/// that it leaves out are short gaps, which it counts, and the short overlaps of handovers.
 final class RunStory {
 
-    /** A gap or an overlap is short if it lasts less than one in so many parts of the run, and less than a second. */
+    /// A gap or an overlap is short if it lasts less than one in so many parts of the run, and less than a second.
     private static final int PARTS = 200;
 
     private static final int CRASHES_MAX = 3;
@@ -48,7 +46,7 @@ final class RunStory {
     private final Map<Long, String> faults = new TreeMap<>();
     private final Set<Long> plannedNanos = new HashSet<>();
 
-    /** A state of a role, from one change to the next. */
+    /// A state of a role, from one change to the next.
     private record Period(RoleChange change, long nanos, boolean isListed) {
 
         int holders() {
@@ -56,12 +54,10 @@ final class RunStory {
         }
     }
 
-    /**
-     * A change of a role in words.
-     *
-     * @param precedesFault whether a fault has waited for the step of this change; other faults come first in their
-     *     instant
-     */
+    /// A change of a role in words.
+    ///
+    /// @param precedesFault whether a fault has waited for the step of this change; other faults come first in their
+    ///     instant
     record ListedRole(long atNanos, String words, boolean precedesFault) {}
 
     RunStory(RunResult result) {
@@ -85,7 +81,7 @@ final class RunStory {
         }
     }
 
-    /** When the story tells of a fault; empty if the run has ended before. */
+    /// When the story tells of a fault; empty if the run has ended before.
     private static OptionalLong timeOf(FaultReport.Line line) {
         if (line.isIdle()
                 && line.entry().when().isPresent()
@@ -96,7 +92,7 @@ final class RunStory {
         return hasHitOneMessage ? line.firedAtNanos() : line.armedAtNanos();
     }
 
-    /** A phrase for each instant at which something happened, by its time in nanoseconds. */
+    /// A phrase for each instant at which something happened, by its time in nanoseconds.
     ImmutableSortedMap<Long, String> moments() {
         NavigableMap<Long, String> moments = new TreeMap<>(faults);
         for (ListedRole role : listedRoles()) {
@@ -108,7 +104,7 @@ final class RunStory {
         return ImmutableSortedMap.copyOf(moments);
     }
 
-    /** The changes of roles, without short gaps and handovers. */
+    /// The changes of roles, without short gaps and handovers.
     List<ListedRole> listedRoles() {
         List<ListedRole> listed = new ArrayList<>();
         for (List<Period> periods : byRole()) {
@@ -146,7 +142,7 @@ final class RunStory {
         return plannedNanos.contains(nanos);
     }
 
-    /** For each role, sentences on the times in which it has no holder or several, since it first had one. */
+    /// For each role, sentences on the times in which it has no holder or several, since it first had one.
     ImmutableList<String> gapsAndOverlaps(boolean isLive) {
         ImmutableList.Builder<String> sentences = ImmutableList.builder();
         for (List<Period> periods : byRole()) {
@@ -168,7 +164,7 @@ final class RunStory {
         return sentences.build();
     }
 
-    /** Whether a gap follows a holder outside a live run. The run cannot see when such a holder has ended. */
+    /// Whether a gap follows a holder outside a live run. The run cannot see when such a holder has ended.
     private boolean losesHolderElsewhere(List<Period> periods) {
         Set<Address> own = result.scenario().nodes().collect(ImmutableSet.toImmutableSet());
         return IntStream.range(1, periods.size())
@@ -176,10 +172,8 @@ final class RunStory {
                         && !own.containsAll(periods.get(i - 1).change().holders()));
     }
 
-    /**
-     * The total length of some periods, such as {@code for 6.6 s (3 gaps).} Periods of the kind that follow each other
-     * count as one.
-     */
+    /// The total length of some periods, such as `for 6.6 s (3 gaps).` Periods of the kind that follow each other count
+    /// as one.
     private static Optional<String> total(List<Period> periods, IntPredicate isOfKind, String noun) {
         long nanos = 0;
         int count = 0;
@@ -204,14 +198,14 @@ final class RunStory {
                         + hidden + ").");
     }
 
-    /** A sentence on the winner of each election whose programs have exited. Some may have given up with an error. */
+    /// A sentence on the winner of each election whose programs have exited. Some may have given up with an error.
     ImmutableList<String> winners() {
         return finishedElections.values().stream()
                 .map(election -> election.winner() + " wins the election, and the programs exit.")
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** For each role, a sentence on who holds it at the end, or who has won it. */
+    /// For each role, a sentence on who holds it at the end, or who has won it.
     ImmutableList<String> ends() {
         Stream<String> holders = byRole().stream()
                 .map(periods -> periods.getLast().change())
@@ -220,7 +214,7 @@ final class RunStory {
         return Stream.concat(winners().stream(), holders).collect(ImmutableList.toImmutableList());
     }
 
-    /** For each role, a sentence on who holds it after each of the last few planned crashes. */
+    /// For each role, a sentence on who holds it after each of the last few planned crashes.
     List<String> afterCrashes() {
         List<FaultReport.Line> crashes = result.ledger().lines().stream()
                 .limit(result.plannedFaults())
@@ -241,7 +235,7 @@ final class RunStory {
                 .toList();
     }
 
-    /** Names the first single holder after a crash who keeps the role for more than a moment. */
+    /// Names the first single holder after a crash who keeps the role for more than a moment.
     private String afterCrash(FaultReport.Line crash, List<Period> periods) {
         long nanos = timeOf(crash).getAsLong();
         RoleChange next = periods.stream()
@@ -266,10 +260,8 @@ final class RunStory {
                 .toList();
     }
 
-    /**
-     * The story of a role ends with the run, or when its programs have exited in agreement. Programs do not exit in the
-     * same instant, so the others may outlast the winner by a second before that counts as a gap.
-     */
+    /// The story of a role ends with the run, or when its programs have exited in agreement. Programs do not exit in
+    /// the same instant, so the others may outlast the winner by a second before that counts as a gap.
     private long endNanos(String role) {
         FinishedElection election = finishedElections.get(role);
         if (election == null) {
@@ -319,9 +311,7 @@ final class RunStory {
         return (isSingular ? "is " : "are ") + role;
     }
 
-    /**
-     * An instant with as many digits as the length of the run and its planned faults call for, such as {@code 8.6 s}.
-     */
+    /// An instant with as many digits as the length of the run and its planned faults call for, such as `8.6 s`.
     String time(long nanos) {
         boolean needsMillis = result.virtualNanos() < 20 * SECOND_NANOS
                 || plannedNanos.stream().anyMatch(planned -> planned % (SECOND_NANOS / 10) != 0);

@@ -17,17 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Collects the data of a run's charts: downtimes of nodes, message counts by type over time, and delays. Memory is
- * bounded, independent of the length of the run.
- */
+/// Collects the data of a run's charts: downtimes of nodes, message counts by type over time, and delays. Memory is
+/// bounded, independent of the length of the run.
 public final class RunTimeline implements TraceSink {
 
     private static final int BINS = 256;
     private static final long FIRST_BIN_NANOS = 1_000_000_000 / 512; // doubling leads to whole seconds
     private static final int SPANS_MAX = 2000;
 
-    /** The number of histogram buckets per factor of two in delay. */
+    /// The number of histogram buckets per factor of two in delay.
     private static final int STEPS_PER_OCTAVE = 16;
 
     private static final double LN_2 = StrictMath.log(2);
@@ -90,7 +88,7 @@ public final class RunTimeline implements TraceSink {
         }
     }
 
-    /** Counts the first copy. */
+    /// Counts the first copy.
     private void deliver(TraceEvent event) {
         Long since = inFlight.remove(event.message());
         if (since != null) {
@@ -103,29 +101,29 @@ public final class RunTimeline implements TraceSink {
         return nanos <= 0 ? -1 : (int) StrictMath.rint(StrictMath.log((double) nanos) / LN_2 * STEPS_PER_OCTAVE);
     }
 
-    /** The periods in which nodes were down or paused, sorted by end; open periods are last. */
+    /// The periods in which nodes were down or paused, sorted by end; open periods are last.
     ImmutableList<NodeSpan> spans() {
         return ImmutableList.copyOf(Iterables.concat(spans, open.values()));
     }
 
-    /** The messages in the order of sending; none if they are too many for a figure. */
+    /// The messages in the order of sending; none if they are too many for a figure.
     ImmutableList<Arrow> arrows() {
         return arrows.ifLegible();
     }
 
-    /** The number of messages sent in each time bin, by type. */
+    /// The number of messages sent in each time bin, by type.
     ImmutableMap<String, long[]> sent() {
         ImmutableMap.Builder<String, long[]> copy = ImmutableMap.builder();
         sent.forEach((type, counts) -> copy.put(type, Arrays.copyOf(counts, BINS)));
         return copy.buildOrThrow();
     }
 
-    /** The length of a time bin. */
+    /// The length of a time bin.
     long binNanos() {
         return binNanos;
     }
 
-    /** Delays in nanoseconds, ascending. */
+    /// Delays in nanoseconds, ascending.
     double[] delays() {
         return delays.keySet().stream()
                 .sorted()
@@ -133,7 +131,7 @@ public final class RunTimeline implements TraceSink {
                 .toArray();
     }
 
-    /** The cumulative distribution at each of the {@link #delays}. */
+    /// The cumulative distribution at each of the [#delays].
     double[] shares() {
         double[] shares = new double[delays.size()];
         long sum = 0;

@@ -12,17 +12,17 @@ import dsim.scenarios.run.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps the numbers whose limits a change has set aside, because they may answer the scenario's question. */
+/// Keeps the numbers whose limits a change has set aside, because they may answer the scenario's question.
 public final class SkippedLimits {
 
     private SkippedLimits() {}
 
-    /** Adds to the report of a single run what it has not tested, and the values whose limits were set aside. */
+    /// Adds to the report of a single run what it has not tested, and the values whose limits were set aside.
     public static Document addTo(Document report, RunResult result, Untested untested) {
         return untested.addTo(withValues(report, result, untested.setAside()));
     }
 
-    /** A limit has the name of its metric. */
+    /// A limit has the name of its metric.
     private static Document withValues(Document report, RunResult result, RemovedChecks skipped) {
         List<String> values = new ArrayList<>();
         boolean isOfInterest = false;
@@ -42,10 +42,8 @@ public final class SkippedLimits {
                 isOfInterest && report.status() == Status.PASS ? Answer.of(sentence) : Emphasis.DETAIL.of(sentence));
     }
 
-    /**
-     * The answer of a lab states its own numbers. In a lab's further exercises, only the lab's metric answers the
-     * question.
-     */
+    /// The answer of a lab states its own numbers. In a lab's further exercises, only the lab's metric answers the
+    /// question.
     private static boolean onlyPinsLab(String scenario, String metric) {
         return Labs.ALL.stream()
                 .anyMatch(lab -> lab.scenario().equals(scenario)

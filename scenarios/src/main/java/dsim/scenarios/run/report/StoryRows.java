@@ -10,16 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The story of a run in a short answer. A long story folds random faults and changes of roles, but never a planned
- * fault.
- */
+/// The story of a run in a short answer. A long story folds random faults and changes of roles, but never a planned
+/// fault.
 final class StoryRows {
 
-    /** A story with more rows is long. */
+    /// A story with more rows is long.
     private static final int ROWS_MAX = 8;
 
-    /** The rows that a long story keeps at each of its ends. */
+    /// The rows that a long story keeps at each of its ends.
     private static final int END_ROWS = 2;
 
     private record Row(String time, String words, boolean hasPlannedFault) {
@@ -48,7 +46,7 @@ final class StoryRows {
         return rows.size();
     }
 
-    /** Whether the last change of a role may be folded, because faults follow it. */
+    /// Whether the last change of a role may be folded, because faults follow it.
     boolean mayHideLastRoles() {
         return isLong() && endsWithFault;
     }
@@ -57,11 +55,9 @@ final class StoryRows {
         return rows.size() > ROWS_MAX;
     }
 
-    /**
-     * The rows to show.
-     *
-     * @param total a phrase about the whole run, for the last row; may be empty
-     */
+    /// The rows to show.
+    ///
+    /// @param total a phrase about the whole run, for the last row; may be empty
     Facts endingWith(String total) {
         ImmutableList.Builder<Fact> lines = ImmutableList.builder();
         List<Fact> folded = new ArrayList<>();
@@ -84,7 +80,7 @@ final class StoryRows {
         return Facts.topLevel(lines.build());
     }
 
-    /** The row after a planned fault is kept too, because it usually shows how the nodes react. */
+    /// The row after a planned fault is kept too, because it usually shows how the nodes react.
     private boolean isKept(int index) {
         boolean isAtEnd = index < END_ROWS || index >= rows.size() - END_ROWS;
         return !isLong() || isAtEnd || rows.get(index).hasPlannedFault || rows.get(index - 1).hasPlannedFault;

@@ -11,25 +11,21 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.text.RunText;
 import java.io.Serializable;
 
-/**
- * The effects of the faults of one run, as far as the verdict of many runs depends on them.
- *
- * @param haveRandomFaultsMissed whether the run had random faults, and none of them had an effect
- * @param isStalled whether the random faults left a check nothing to judge
- * @param mayHideFailure whether a vacuous check has seen something that may be a failure. Such a run is neither left
- *     out nor tolerated
- * @param idlePlanned the names of the planned faults that had no effect beside random faults, although they should have
- *     one
- */
+/// The effects of the faults of one run, as far as the verdict of many runs depends on them.
+///
+/// @param haveRandomFaultsMissed whether the run had random faults, and none of them had an effect
+/// @param isStalled whether the random faults left a check nothing to judge
+/// @param mayHideFailure whether a vacuous check has seen something that may be a failure. Such a run is neither left
+///     out nor tolerated
+/// @param idlePlanned the names of the planned faults that had no effect beside random faults, although they should
+///     have one
 public record FaultEffects(
         boolean haveRandomFaultsMissed, boolean isStalled, boolean mayHideFailure, ImmutableList<String> idlePlanned)
         implements Serializable {
 
-    /**
-     * The effects in a run.
-     *
-     * @param written the scenario before its random faults were drawn
-     */
+    /// The effects in a run.
+    ///
+    /// @param written the scenario before its random faults were drawn
     static FaultEffects of(RunResult result, Scenario written) {
         boolean haveMissed = written.chaos().isPresent()
                 && result.ledger().lines().stream()
@@ -56,10 +52,8 @@ public record FaultEffects(
                 .anyMatch(doubt -> doubt == Judged.Doubt.NO_RECOVERY || doubt == Judged.Doubt.AMBIGUOUS_ID);
     }
 
-    /**
-     * Whether the run is vacuous, and a planned fault had to wait for the holder of a role, so that its checks may have
-     * lacked time.
-     */
+    /// Whether the run is vacuous, and a planned fault had to wait for the holder of a role, so that its checks may
+    /// have lacked time.
     private static boolean isPlanLate(RunResult result) {
         return result.outcome() == Status.VACUOUS
                 && result.ledger().lines().stream().anyMatch(line -> {
@@ -72,10 +66,8 @@ public record FaultEffects(
                 });
     }
 
-    /**
-     * A storm excuses any check that had nothing to judge, and other random faults only a deadline that they have moved
-     * into a planned fault. Nothing excuses evidence that dsim could not read or decide.
-     */
+    /// A storm excuses any check that had nothing to judge, and other random faults only a deadline that they have
+    /// moved into a planned fault. Nothing excuses evidence that dsim could not read or decide.
     private static boolean lacksOnlyProgress(RunResult result, boolean isStorm) {
         return result.outcome() == Status.VACUOUS
                 && (isStorm || result.verdicts().stream().anyMatch(Verdict::isVacuous))
@@ -97,12 +89,12 @@ public record FaultEffects(
         return fault.text() + fault.when().map(when -> " when " + when.name()).orElse(time);
     }
 
-    /** These effects, with the suspicion that a run of the plan alone has raised. */
+    /// These effects, with the suspicion that a run of the plan alone has raised.
     FaultEffects and(RunResult plan) {
         return new FaultEffects(haveRandomFaultsMissed, isStalled, mayHideFailure || mayHideFailure(plan), idlePlanned);
     }
 
-    /** Whether it was bad luck if the run is vacuous. */
+    /// Whether it was bad luck if the run is vacuous.
     public boolean isBadLuck() {
         return (haveRandomFaultsMissed || isStalled) && !mayHideFailure;
     }

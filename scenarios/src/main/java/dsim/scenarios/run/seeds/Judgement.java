@@ -10,32 +10,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The judgement of one seed, for {@code hunt}, {@code sweep}, {@code grade} and {@code @SimTest}.
- *
- * <p>A deadline that random faults have moved asks whether the nodes recover from these faults, but no longer whether
- * they survive the planned faults. So the seed also runs the {@linkplain PlannedFaultsOnly plan alone}, and each check
- * gets the worse of its two verdicts.
- *
- * @param result the run with the drawn faults, including its metrics and digest, but with the worse verdicts and the
- *     worse outcome
- * @param worsePlan the run of the plan alone, if it decides the outcome
- */
+/// The judgement of one seed, for `hunt`, `sweep`, `grade` and `@SimTest`.
+///
+/// A deadline that random faults have moved asks whether the nodes recover from these faults, but no longer whether
+/// they survive the planned faults. So the seed also runs the [plan alone][PlannedFaultsOnly], and each check gets the
+/// worse of its two verdicts.
+///
+/// @param result the run with the drawn faults, including its metrics and digest, but with the worse verdicts and the
+///     worse outcome
+/// @param worsePlan the run of the plan alone, if it decides the outcome
 public record Judgement(RunResult result, FaultEffects faults, Optional<RunResult> worsePlan) {
 
-    /**
-     * Judges a seed. The result is empty if a listener has stopped one of the runs.
-     *
-     * @param written the scenario with the seed, before its random faults were drawn
-     * @param drawn the run with the random faults
-     * @param run runs the plan, unless the seed has failed already
-     */
+    /// Judges a seed. The result is empty if a listener has stopped one of the runs.
+    ///
+    /// @param written the scenario with the seed, before its random faults were drawn
+    /// @param drawn the run with the random faults
+    /// @param run runs the plan, unless the seed has failed already
     public static Optional<Judgement> of(
             Scenario written, RunResult drawn, PlannedFaultsOnly plan, Function<Scenario, RunResult> run) {
         return ofEachCheck(written, drawn, drawn.outcome() == Status.FAIL ? PlannedFaultsOnly.NONE : plan, run);
     }
 
-    /** Like {@link #of}, but also runs the plan of a failed seed, because the other checks may still earn points. */
+    /// Like [#of], but also runs the plan of a failed seed, because the other checks may still earn points.
     public static Optional<Judgement> ofEachCheck(
             Scenario written, RunResult drawn, PlannedFaultsOnly plan, Function<Scenario, RunResult> run) {
         Optional<Judgement> first = drawn.unlessInterrupted().map(result -> ofSingleRun(written, result));
@@ -45,7 +41,7 @@ public record Judgement(RunResult result, FaultEffects faults, Optional<RunResul
                         run.apply(plan.in(written)).unlessInterrupted().map(alone -> judgement.and(alone, plan)));
     }
 
-    /** Judges a seed by its drawn faults only. */
+    /// Judges a seed by its drawn faults only.
     public static Judgement ofSingleRun(Scenario written, RunResult drawn) {
         return new Judgement(drawn, FaultEffects.of(drawn, written), Optional.empty());
     }
@@ -100,17 +96,17 @@ public record Judgement(RunResult result, FaultEffects faults, Optional<RunResul
                 .advising(ofPlan.advice());
     }
 
-    /** How the seed counts among many. A vacuous plan is never the bad luck of random faults. */
+    /// How the seed counts among many. A vacuous plan is never the bad luck of random faults.
     public RunOutcome countsAs() {
         return RunOutcome.of(result.outcome(), faults.isBadLuck() && worsePlan.isEmpty());
     }
 
-    /** The run that shows the outcome. */
+    /// The run that shows the outcome.
     public RunResult decisive() {
         return worsePlan.orElse(result);
     }
 
-    /** The checks through which the plan alone has decided the outcome; empty if the drawn faults have decided it. */
+    /// The checks through which the plan alone has decided the outcome; empty if the drawn faults have decided it.
     public ImmutableList<RunSummary.Failure> withoutRandomFaults() {
         return worsePlan
                 .map(alone -> RunSummary.select(alone, verdict -> status(verdict) == result.outcome()))

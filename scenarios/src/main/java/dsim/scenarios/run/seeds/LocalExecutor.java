@@ -7,16 +7,14 @@ import dsim.trace.TraceSink;
 import java.io.Serializable;
 import java.util.Optional;
 
-/**
- * Executes runs in this process.
- *
- * @param jobs the number of parallel runs
- * @param events receives all events of all runs, from several threads; it may stop a run by throwing a
- *     {@link dsim.scenarios.run.RunStoppedException}
- */
+/// Executes runs in this process.
+///
+/// @param jobs the number of parallel runs
+/// @param events receives all events of all runs, from several threads; it may stop a run by throwing a
+///     [dsim.scenarios.run.RunStoppedException]
 public record LocalExecutor(int jobs, TraceSink events) implements RunExecutor {
 
-    /** Each run is available as soon as it has finished. */
+    /// Each run is available as soon as it has finished.
     @Override
     public int batchMax() {
         return 1;

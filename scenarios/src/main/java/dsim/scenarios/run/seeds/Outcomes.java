@@ -10,26 +10,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The outcomes of many runs, counted. {@code sweep}, {@code hunt}, {@code grade} and {@code @SimTest} get their verdict
- * here.
- *
- * <p>If no random fault had an effect, the run is left out: it counts neither as passed nor as failed. If all runs are
- * left out, the result is vacuous. A run is also left out if a storm allows too little progress for a check, or if a
- * planned fault delays the recovery beyond a moved deadline. But if that happens in more than half of the runs, the
- * result is vacuous.
- *
- * <p>A random fault may already have crashed a planned fault's target. So each planned fault needs an effect in only
- * one run.
- *
- * <p>With random faults, {@code sweep} and {@code @SimTest} pass even if up to half of the counted runs are vacuous. A
- * sweep judges each combination of varied values separately. No exception covers an ambiguous leader id, or connected
- * nodes that never recover after a moved deadline.
- *
- * @param stalled how many of the runs are left out because a storm allowed no progress
- * @param suspicious how many of the vacuous runs may hide a failure
- * @param idleFaults the names of the planned faults that had no effect in any run
- */
+/// The outcomes of many runs, counted. `sweep`, `hunt`, `grade` and `@SimTest` get their verdict here.
+///
+/// If no random fault had an effect, the run is left out: it counts neither as passed nor as failed. If all runs are
+/// left out, the result is vacuous. A run is also left out if a storm allows too little progress for a check, or if a
+/// planned fault delays the recovery beyond a moved deadline. But if that happens in more than half of the runs, the
+/// result is vacuous.
+///
+/// A random fault may already have crashed a planned fault's target. So each planned fault needs an effect in only one
+/// run.
+///
+/// With random faults, `sweep` and `@SimTest` pass even if up to half of the counted runs are vacuous. A sweep judges
+/// each combination of varied values separately. No exception covers an ambiguous leader id, or connected nodes that
+/// never recover after a moved deadline.
+///
+/// @param stalled how many of the runs are left out because a storm allowed no progress
+/// @param suspicious how many of the vacuous runs may hide a failure
+/// @param idleFaults the names of the planned faults that had no effect in any run
 public record Outcomes(
         long passed,
         long failed,
@@ -39,15 +36,13 @@ public record Outcomes(
         long suspicious,
         ImmutableList<String> idleFaults) {
 
-    /** How many of the counted runs must have evidence. */
+    /// How many of the counted runs must have evidence.
     public enum Demand {
         EVERY_RUN,
         HALF_OF_THE_RUNS;
 
-        /**
-         * The demand of {@code sweep} and {@code @SimTest}. Random faults may keep a correct system from doing anything
-         * in some runs.
-         */
+        /// The demand of `sweep` and `@SimTest`. Random faults may keep a correct system from doing anything in some
+        /// runs.
         public static Demand ofSample(Scenario scenario) {
             return scenario.chaos().isPresent() ? HALF_OF_THE_RUNS : EVERY_RUN;
         }
@@ -79,15 +74,13 @@ public record Outcomes(
                         .collect(ImmutableList.toImmutableList()));
     }
 
-    /** The number of runs that were not left out. Rates refer to this number. */
+    /// The number of runs that were not left out. Rates refer to this number.
     public long counted() {
         return passed + failed + vacuous;
     }
 
-    /**
-     * Fail if any run has failed. Otherwise pass if enough runs have passed, and at least one, and nothing is
-     * {@linkplain #lack lacking}.
-     */
+    /// Fail if any run has failed. Otherwise pass if enough runs have passed, and at least one, and nothing is
+    /// [lacking][#lack].
     public Status verdict(Demand demand) {
         if (failed > 0) {
             return Status.FAIL;
@@ -96,12 +89,12 @@ public record Outcomes(
         return passed > 0 && vacuous <= vacuousMax && lack().isEmpty() ? Status.PASS : Status.VACUOUS;
     }
 
-    /** Whether a storm allowed no progress in more than half of the runs. */
+    /// Whether a storm allowed no progress in more than half of the runs.
     public boolean isMostlyStalled() {
         return 2 * stalled > counted() + leftOut;
     }
 
-    /** Says why the runs together are vacuous, even if some of them have passed, and what to do. */
+    /// Says why the runs together are vacuous, even if some of them have passed, and what to do.
     public Optional<String> lack() {
         if (failed > 0) {
             return Optional.empty();
@@ -118,7 +111,7 @@ public record Outcomes(
         return Optional.empty();
     }
 
-    /** Says how many runs were left out, and what to do if none remains. Empty if all runs count. */
+    /// Says how many runs were left out, and what to do if none remains. Empty if all runs count.
     public String leftOutSentence() {
         if (leftOut > 0 && counted() + stalled == 0) {
             return "No random fault had an effect in any run. Set 'from' and 'to' of 'chaos' to a time in which the nodes"

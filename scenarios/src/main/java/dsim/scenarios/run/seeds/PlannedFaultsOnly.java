@@ -27,19 +27,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Removes the random faults from a scenario, and keeps only the checks whose deadlines the random faults may move. A
- * {@link Judgement} runs this plan. The record contains no scenario, so that it can be sent to a cluster.
- *
- * <p>The run judges only exceptions and deadlines. It judges {@code after: calm}, {@code finally} and an
- * {@code eventually} without {@code within} only if there are planned faults.
- *
- * @param positions the positions of the deadlines among the checks of the whole scenario; empty if the plan needs no
- *     run of its own
- * @param settings the values of {@code --set} that remove the random faults
- * @param needsEvidence whether a vacuous check counts. It does not count if the check or a planned fault may depend on
- *     the random faults
- */
+/// Removes the random faults from a scenario, and keeps only the checks whose deadlines the random faults may move. A
+/// [Judgement] runs this plan. The record contains no scenario, so that it can be sent to a cluster.
+///
+/// The run judges only exceptions and deadlines. It judges `after: calm`, `finally` and an `eventually` without
+/// `within` only if there are planned faults.
+///
+/// @param positions the positions of the deadlines among the checks of the whole scenario; empty if the plan needs no
+///     run of its own
+/// @param settings the values of `--set` that remove the random faults
+/// @param needsEvidence whether a vacuous check counts. It does not count if the check or a planned fault may depend on
+///     the random faults
 public record PlannedFaultsOnly(ImmutableList<Integer> positions, ImmutableList<String> settings, boolean needsEvidence)
         implements Serializable {
     public static final PlannedFaultsOnly NONE = new PlannedFaultsOnly(ImmutableList.of(), ImmutableList.of(), false);
@@ -47,7 +45,7 @@ public record PlannedFaultsOnly(ImmutableList<Integer> positions, ImmutableList<
     private static final String FAULTS = "faults";
     private static final String EXPECT = "expect";
 
-    /** The plan of a scenario, or {@link #NONE} if the scenario has no random faults, or no deadline without them. */
+    /// The plan of a scenario, or [#NONE] if the scenario has no random faults, or no deadline without them.
     public static PlannedFaultsOnly of(ParseResult reading) {
         Scenario scenario = reading.orThrow();
         ScenarioDraft whole = reading.draft().orElseThrow();
@@ -84,10 +82,8 @@ public record PlannedFaultsOnly(ImmutableList<Integer> positions, ImmutableList<
                                         fault.isRandom() || (fault.when().isEmpty() && !fault.mayBeIdle())));
     }
 
-    /**
-     * Whether the end of the run is a check's only deadline. Without planned faults, such a check asks only for a
-     * recovery.
-     */
+    /// Whether the end of the run is a check's only deadline. Without planned faults, such a check asks only for a
+    /// recovery.
     private static boolean isGoalForEnd(ExpectationSpec check) {
         return check.isGoal()
                 && check.timeAllowed().isEmpty()
@@ -106,18 +102,18 @@ public record PlannedFaultsOnly(ImmutableList<Integer> positions, ImmutableList<
         return whole.with("chaos", "").with("sweep", "").withList(FAULTS, planned);
     }
 
-    /** What a command leaves untested although it also runs the plan alone. */
+    /// What a command leaves untested although it also runs the plan alone.
     public static Untested untestedIn(ParseResult reading) {
         return Untested.of(reading, of(reading).positions);
     }
 
-    /** The plan in a form that can be shrunk and saved. */
+    /// The plan in a form that can be shrunk and saved.
     public ScenarioDraft in(ScenarioDraft whole) {
         return withOnly(plannedIn(whole, whole.compile().orElseThrow()), whole)
                 .withList(EXPECT, Lists.transform(positions, whole.list(EXPECT)::get));
     }
 
-    /** The plan with the seed and the variations of a scenario whose random faults have not been drawn yet. */
+    /// The plan with the seed and the variations of a scenario whose random faults have not been drawn yet.
     public Scenario in(Scenario whole) {
         return new Scenario(
                 whole.name(),
@@ -137,10 +133,8 @@ public record PlannedFaultsOnly(ImmutableList<Integer> positions, ImmutableList<
                 Optional.empty());
     }
 
-    /**
-     * The positions of all checks of the plan: its deadlines, and the check for exceptions that every scenario with
-     * programs has.
-     */
+    /// The positions of all checks of the plan: its deadlines, and the check for exceptions that every scenario with
+    /// programs has.
     List<Integer> checksIn(Scenario whole) {
         Stream<Integer> implicit = IntStream.range(0, whole.claims().size())
                 .filter(i -> whole.claims().get(i).isOfSafety()
@@ -153,12 +147,12 @@ public record PlannedFaultsOnly(ImmutableList<Integer> positions, ImmutableList<
         return Stream.concat(positions.stream(), implicit).toList();
     }
 
-    /** The arguments with which a command runs the plan alone. */
+    /// The arguments with which a command runs the plan alone.
     public List<String> arguments() {
         return settings.stream().flatMap(setting -> Stream.of("--set", setting)).toList();
     }
 
-    /** The JSON field {@code withoutRandomFaults}, for a check that the plan has not passed. */
+    /// The JSON field `withoutRandomFaults`, for a check that the plan has not passed.
     public static Section field(RunSummary.Failure unpassed, Command replay) {
         Map<String, ?> fields = ImmutableMap.of(
                 "withoutRandomFaults",

@@ -24,22 +24,19 @@ import java.util.OptionalDouble;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The summary of one run of a sweep.
- *
- * @param outcome passed, failed or vacuous
- * @param digest the digest of all events
- * @param events the number of events
- * @param virtualNanos the virtual time at the end
- * @param failed the failed expectations, beginning with any exception
- * @param vacuous the expectations that had too little to judge
- * @param metrics the metrics by name, and their parts by {@code name.part}; metrics without samples are absent
- * @param warnings the warnings about programs and about checks that saw no fact
- * @param ignored the settings of programs that dsim has not simulated; empty if the run has passed
- * @param faults the effects of the faults
- * @param withoutRandomFaults the checks through which the {@linkplain Judgement plan alone} has decided the outcome, if
- *     it has
- */
+/// The summary of one run of a sweep.
+///
+/// @param outcome passed, failed or vacuous
+/// @param digest the digest of all events
+/// @param events the number of events
+/// @param virtualNanos the virtual time at the end
+/// @param failed the failed expectations, beginning with any exception
+/// @param vacuous the expectations that had too little to judge
+/// @param metrics the metrics by name, and their parts by `name.part`; metrics without samples are absent
+/// @param warnings the warnings about programs and about checks that saw no fact
+/// @param ignored the settings of programs that dsim has not simulated; empty if the run has passed
+/// @param faults the effects of the faults
+/// @param withoutRandomFaults the checks through which the [plan alone][Judgement] has decided the outcome, if it has
 public record RunSummary(
         Seed seed,
         Status outcome,
@@ -55,12 +52,10 @@ public record RunSummary(
         ImmutableList<Failure> withoutRandomFaults)
         implements RunExecutor.JudgedRun {
 
-    /**
-     * An expectation that has not passed.
-     *
-     * @param check the name of the expectation
-     * @param says the reason
-     */
+    /// An expectation that has not passed.
+    ///
+    /// @param check the name of the expectation
+    /// @param says the reason
     public record Failure(String check, String says) implements Serializable {}
 
     public static RunSummary of(Judgement judgement) {
@@ -82,7 +77,7 @@ public record RunSummary(
                 judgement.withoutRandomFaults());
     }
 
-    /** The settings that dsim has not simulated in some runs, each named once. */
+    /// The settings that dsim has not simulated in some runs, each named once.
     public static ImmutableList<String> ignoredIn(Stream<RunSummary> runs) {
         return runs.flatMap(run -> run.ignored.stream()).distinct().collect(ImmutableList.toImmutableList());
     }
@@ -92,12 +87,12 @@ public record RunSummary(
         return RunOutcome.of(outcome, isBadLuck());
     }
 
-    /** Whether the random faults are to blame if a check is vacuous. They are not if the plan alone is vacuous too. */
+    /// Whether the random faults are to blame if a check is vacuous. They are not if the plan alone is vacuous too.
     public boolean isBadLuck() {
         return faults.isBadLuck() && !(isDecidedByPlan() && outcome == Status.VACUOUS);
     }
 
-    /** Whether it takes a run without the random faults to see the outcome. */
+    /// Whether it takes a run without the random faults to see the outcome.
     public boolean isDecidedByPlan() {
         return !withoutRandomFaults.isEmpty();
     }
@@ -111,7 +106,7 @@ public record RunSummary(
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Why the first vacuous check has no verdict, if there is one. */
+    /// Why the first vacuous check has no verdict, if there is one.
     public Optional<String> untested() {
         return vacuous.stream().findFirst().map(each -> "'" + each.check() + "' was not tested: " + each.says());
     }
@@ -126,7 +121,7 @@ public record RunSummary(
         }
     }
 
-    /** The value of a metric, if it is finite. A type of message or a reason that did not occur counts 0. */
+    /// The value of a metric, if it is finite. A type of message or a reason that did not occur counts 0.
     public OptionalDouble value(String metric) {
         Double value = metrics.get(metric);
         if (value == null && isTally(metric)) {
@@ -135,12 +130,12 @@ public record RunSummary(
         return value != null && Double.isFinite(value) ? OptionalDouble.of(value) : OptionalDouble.empty();
     }
 
-    /** Whether a metric lists only the parts that have occurred. */
+    /// Whether a metric lists only the parts that have occurred.
     public static boolean isTally(String metric) {
         return metric.startsWith("messages.by-type") || metric.startsWith("dropped.by-reason");
     }
 
-    /** The summary as a JSON object. {@link #parse} restores it. */
+    /// The summary as a JSON object. [#parse] restores it.
     public ImmutableMap<String, Object> json() {
         return ImmutableMap.<String, Object>builder()
                 .put("seed", seed)
@@ -174,11 +169,9 @@ public record RunSummary(
         return Lists.transform(checks, each -> ImmutableMap.of("check", each.check(), "says", each.says()));
     }
 
-    /**
-     * Parses the output of {@link #json}.
-     *
-     * @throws BrokenRecordException if the object is not a valid summary
-     */
+    /// Parses the output of [#json].
+    ///
+    /// @throws BrokenRecordException if the object is not a valid summary
     public static RunSummary parse(Map<?, ?> json) throws BrokenRecordException {
         try {
             ImmutableSortedMap.Builder<String, Double> metrics = ImmutableSortedMap.naturalOrder();

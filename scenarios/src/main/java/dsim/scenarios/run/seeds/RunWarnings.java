@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Counts the warnings of many runs. Warnings that differ only in their numbers count as one. */
+/// Counts the warnings of many runs. Warnings that differ only in their numbers count as one.
 public final class RunWarnings {
 
     private static final int SHOWN_MAX = 5;
@@ -19,7 +19,7 @@ public final class RunWarnings {
 
     private RunWarnings() {}
 
-    /** The most frequent warnings of some runs, each with the number of its runs. */
+    /// The most frequent warnings of some runs, each with the number of its runs.
     public static ImmutableList<String> of(Stream<ImmutableList<String>> warningsOfRuns) {
         List<ImmutableList<String>> runs = warningsOfRuns.toList();
         Map<String, String> firstByKind = new LinkedHashMap<>();

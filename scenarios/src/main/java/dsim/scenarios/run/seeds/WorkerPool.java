@@ -10,26 +10,22 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/**
- * Executes independent tasks on several threads. The calling thread supplies tasks and consumes results, so that only
- * the tasks themselves must be thread-safe. Results arrive in any order.
- */
+/// Executes independent tasks on several threads. The calling thread supplies tasks and consumes results, so that only
+/// the tasks themselves must be thread-safe. Results arrive in any order.
 public final class WorkerPool {
 
     private static final long POLL_MILLIS = 200;
 
     private WorkerPool() {}
 
-    /**
-     * Executes tasks until none is left. If a task throws an exception, running tasks are interrupted, and the
-     * exception is rethrown.
-     *
-     * @param jobs the number of threads; at least 1
-     * @param next supplies the next task; empty if none is available now. It is called again after each result, until
-     *     it is empty while no task is running
-     * @param work executes a task; called from several threads
-     * @param done consumes a result; called from the calling thread
-     */
+    /// Executes tasks until none is left. If a task throws an exception, running tasks are interrupted, and the
+    /// exception is rethrown.
+    ///
+    /// @param jobs the number of threads; at least 1
+    /// @param next supplies the next task; empty if none is available now. It is called again after each result, until
+    ///     it is empty while no task is running
+    /// @param work executes a task; called from several threads
+    /// @param done consumes a result; called from the calling thread
     public static <T, R> void work(int jobs, Supplier<Optional<T>> next, Function<T, R> work, BiConsumer<T, R> done) {
         if (jobs < 1) {
             throw new IllegalArgumentException("number of parallel tasks must be positive: " + jobs);
@@ -37,7 +33,7 @@ public final class WorkerPool {
         work(() -> jobs, next, work, done);
     }
 
-    /** Runs tasks on a number of threads that may change, also while tasks are running. */
+    /// Runs tasks on a number of threads that may change, also while tasks are running.
     public static <T, R> void work(
             IntSupplier jobs, Supplier<Optional<T>> next, Function<T, R> work, BiConsumer<T, R> done) {
         BlockingQueue<Runnable> results = new LinkedBlockingQueue<>();
@@ -72,7 +68,7 @@ public final class WorkerPool {
         }
     }
 
-    /** Executes a task, and returns what the calling thread has to do: consume the result, or rethrow the exception. */
+    /// Executes a task, and returns what the calling thread has to do: consume the result, or rethrow the exception.
     private static <T, R> Runnable finish(T task, Function<T, R> work, BiConsumer<T, R> done) {
         try {
             R result = work.apply(task);

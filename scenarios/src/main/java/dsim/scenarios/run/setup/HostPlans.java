@@ -18,10 +18,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Assigns ports and addresses to the nodes of a scenario with programs. */
+/// Assigns ports and addresses to the nodes of a scenario with programs.
 final class HostPlans {
 
-    /** Ports for actors without a usual one: above the ephemeral ports, and derived from the node's name. */
+    /// Ports for actors without a usual one: above the ephemeral ports, and derived from the node's name.
     private static final int FIRST_SPARE = 61000;
 
     private static final int SPARE = 65536 - FIRST_SPARE;
@@ -30,7 +30,7 @@ final class HostPlans {
 
     private HostPlans() {}
 
-    /** The plan of each node; none if the scenario has no programs. */
+    /// The plan of each node; none if the scenario has no programs.
     static ImmutableMap<Address, HostPlan> of(Scenario scenario) {
         if (!scenario.hasPrograms()) {
             return ImmutableMap.of();
@@ -51,7 +51,7 @@ final class HostPlans {
         return plans.buildOrThrow();
     }
 
-    /** An actor in the dialect of programs has the address of its socket, if the scenario connects it with them. */
+    /// An actor in the dialect of programs has the address of its socket, if the scenario connects it with them.
     private static HostPlan plan(Group group, Address node, Set<Port> taken, boolean actorsUseSockets) {
         ImmutableList<String> names = group.reach().hosts().get(node);
         int port = group.reach().ports().getOrDefault(node, 0);
@@ -67,7 +67,7 @@ final class HostPlans {
         return new HostPlan(names, port, isKnownBySocket ? HostPlan.socket(names, port) : node, hasOnlySockets);
     }
 
-    /** The port of {@code dsim serve}, or 0. */
+    /// The port of `dsim serve`, or 0.
     private static <C extends Record> int usualPort(ConfiguredAlgorithm<C, ?, ?> program) {
         return program.algorithm().liveModes().stream()
                 .mapToInt(mode -> mode.port(program.config()))
@@ -75,7 +75,7 @@ final class HostPlans {
                 .orElse(0);
     }
 
-    /** The factory of a group's actors, which know themselves and each other by the addresses of the plans. */
+    /// The factory of a group's actors, which know themselves and each other by the addresses of the plans.
     static <M, T> ActorFactory<M, T> actor(
             Scenario scenario,
             ConfiguredAlgorithm<?, M, T> program,

@@ -27,15 +27,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * The nodes of a run with their identities and clocks. Random values depend only on the seed and the name of the node,
- * except that identities are distinct.
- */
+/// The nodes of a run with their identities and clocks. Random values depend only on the seed and the name of the node,
+/// except that identities are distinct.
 public final class NodeTable {
 
     private final Scenario scenario;
 
-    /** All nodes by the name of their group, in order; each has its index in the run. */
+    /// All nodes by the name of their group, in order; each has its index in the run.
     private final ImmutableMap<String, ImmutableList<Address>> groups;
 
     private final ImmutableMap<Address, Object> identities;
@@ -65,7 +63,7 @@ public final class NodeTable {
         return new NodeTable(scenario);
     }
 
-    /** Adds listed and random identities. A random one differs from all others. */
+    /// Adds listed and random identities. A random one differs from all others.
     private void identify(
             IdentitySchema schema, ImmutableList<Group> running, ImmutableMap.Builder<Address, Object> all) {
         boolean areAllThere = running.stream().allMatch(group -> group.without().isEmpty());
@@ -104,7 +102,7 @@ public final class NodeTable {
         }
     }
 
-    /** Draws until the identity is unused. The scenario is checked to have enough identities. */
+    /// Draws until the identity is unused. The scenario is checked to have enough identities.
     private static ImmutableList<Long> drawn(Identity identity, Rng rng, Set<ImmutableList<Long>> taken) {
         ImmutableList<Long> numbers;
         do {
@@ -119,7 +117,7 @@ public final class NodeTable {
         return new Rng(StreamKey.of(scenario.seed(), purpose).with(node.key()));
     }
 
-    /** The nodes of a group, in order. */
+    /// The nodes of a group, in order.
     public ImmutableList<Address> of(Group group) {
         ImmutableList<Address> nodes = groups.get(group.name());
         if (nodes == null) {
@@ -128,18 +126,18 @@ public final class NodeTable {
         return nodes;
     }
 
-    /** The groups that run the same algorithm as a group, itself included. */
+    /// The groups that run the same algorithm as a group, itself included.
     public ImmutableMap<String, ImmutableList<Address>> groupsLike(Group group) {
         return scenario.groupsThatRun(group.algorithm()).stream()
                 .collect(ImmutableMap.toImmutableMap(Group::name, this::of));
     }
 
-    /** The identities that are listed or drawn, as records of the algorithm. */
+    /// The identities that are listed or drawn, as records of the algorithm.
     public ImmutableMap<Address, Object> identities() {
         return identities;
     }
 
-    /** The identities of all nodes of an algorithm, including identities by position. */
+    /// The identities of all nodes of an algorithm, including identities by position.
     public ImmutableMap<Address, Object> identitiesOf(AlgorithmDefinition<?, ?, ?> algorithm) {
         ImmutableMap.Builder<Address, Object> all = ImmutableMap.builder();
         algorithm.identity().map(IdentitySchema::new).ifPresent(schema -> {
@@ -153,7 +151,7 @@ public final class NodeTable {
         return all.buildOrThrow();
     }
 
-    /** The network between the nodes. */
+    /// The network between the nodes.
     public Network.Builder network() {
         Supplier<ImmutableMap<Address, Integer>> indexes = Suppliers.memoize(() -> groups.values().stream()
                 .flatMap(ImmutableList::stream)
@@ -182,12 +180,12 @@ public final class NodeTable {
         return network;
     }
 
-    /** The offset that a node draws for its clock. */
+    /// The offset that a node draws for its clock.
     public Duration clockOffset(Address node, ClockPlan plan) {
         return rng("clock", node).between(plan.offset().low(), plan.offset().high());
     }
 
-    /** The clock of a node, with its random offset and drift. */
+    /// The clock of a node, with its random offset and drift.
     NodeClock clock(Address node, ClockPlan plan) {
         Rng rng = rng("clock", node);
         return new NodeClock(
@@ -198,16 +196,14 @@ public final class NodeTable {
                 rng.between(plan.noise().low(), plan.noise().high()).toNanos());
     }
 
-    /** The time from the start of 2000 to a random second of these years. Every node draws the same second. */
+    /// The time from the start of 2000 to a random second of these years. Every node draws the same second.
     private long nanosUntilMomentIn(Range<Integer> years) {
         Rng rng = new Rng(StreamKey.of(scenario.seed(), "year"));
         return rng.between(secondsUntil(years.low()), secondsUntil(years.high() + 1) - 1) * 1_000_000_000;
     }
 
-    /**
-     * The seconds from the start of 2000 to the start of a year. Between 1901 and 2099, every fourth year is a leap
-     * year.
-     */
+    /// The seconds from the start of 2000 to the start of a year. Between 1901 and 2099, every fourth year is a leap
+    /// year.
     private static long secondsUntil(int year) {
         return (365L * (year - 2000) + Math.floorDiv(year - 1997, 4)) * 86_400;
     }

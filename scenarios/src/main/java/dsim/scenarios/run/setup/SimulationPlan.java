@@ -14,12 +14,12 @@ import dsim.sim.Simulation;
 import dsim.sim.socket.HostPlan;
 import java.time.Duration;
 
-/** Translates the network, nodes, faults and requests of a scenario into a {@link Simulation.Builder}. */
+/// Translates the network, nodes, faults and requests of a scenario into a [Simulation.Builder].
 public final class SimulationPlan {
 
     private SimulationPlan() {}
 
-    /** Returns a builder without sinks. The scenario's random faults and requests must have been drawn. */
+    /// Returns a builder without sinks. The scenario's random faults and requests must have been drawn.
     public static Simulation.Builder of(Scenario scenario) {
         NodeTable table = NodeTable.of(scenario);
         Simulation.Builder plan = Simulation.with(scenario.seed())
@@ -41,7 +41,7 @@ public final class SimulationPlan {
         return plan;
     }
 
-    /** As in a live run, a transport may allow larger messages than usual. */
+    /// As in a live run, a transport may allow larger messages than usual.
     private static Limits limits(Scenario scenario) {
         Limits usual = Limits.DEFAULT;
         int frameBytes = scenario.groups().stream()

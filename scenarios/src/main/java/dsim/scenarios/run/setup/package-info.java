@@ -1,4 +1,4 @@
-/** Translates a scenario into the plan of a simulation. Start reading at {@code SimulationPlan}. */
+/// Translates a scenario into the plan of a simulation. Start reading at `SimulationPlan`.
 @NullMarked
 package dsim.scenarios.run.setup;
 

@@ -1,6 +1,5 @@
 package dsim.scenarios.run.text;
 
-import dsim.trace.Inspected;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.actor.Wrapper;
@@ -9,6 +8,7 @@ import dsim.fault.FaultKind;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.schema.ValueTypes;
+import dsim.trace.Inspected;
 import dsim.trace.MessageIdentity;
 import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats trace events. Simulated nodes are shown by host name, without the port. */
+/// Formats trace events. Simulated nodes are shown by host name, without the port.
 public final class EventText {
 
     private static final Pattern VIRTUAL_ADDRESS = Pattern.compile("(?<!\\w\\.)\\b([A-Za-z][A-Za-z0-9_-]*):1\\b");
@@ -30,7 +30,7 @@ public final class EventText {
 
     private EventText() {}
 
-    /** The event as a JSON object in one line, without a line end. Empty fields are omitted. */
+    /// The event as a JSON object in one line, without a line end. Empty fields are omitted.
     public static String json(TraceEvent event) {
         ImmutableMap.Builder<String, Object> object = ImmutableMap.builder();
         object.put("event", event.index());
@@ -59,11 +59,9 @@ public final class EventText {
         return JsonPrinter.line(object.buildOrThrow());
     }
 
-    /**
-     * The event in columns: event number, seconds, node, event type, subject, peer, reason.
-     *
-     * @param message the identity of the message that it is about, if it is known
-     */
+    /// The event in columns: event number, seconds, node, event type, subject, peer, reason.
+    ///
+    /// @param message the identity of the message that it is about, if it is known
     public static String columns(TraceEvent event, Optional<MessageIdentity> message) {
         String direction = event.kind() == TraceEvent.Kind.DELIVER ? "from " : "to ";
         String between = message.isEmpty() && isSomebody(event.peer())
@@ -83,12 +81,12 @@ public final class EventText {
         return line.stripTrailing();
     }
 
-    /** Describes a message, such as {@code p1->p3 RequestVote#2 term=4}. */
+    /// Describes a message, such as `p1->p3 RequestVote#2 term=4`.
     private static String message(TraceEvent event, MessageIdentity identity) {
         return join(identity.toString(), content(event));
     }
 
-    /** Returns the content of a message without its type, such as {@code term=4, index=0}. */
+    /// Returns the content of a message without its type, such as `term=4, index=0`.
     public static String content(TraceEvent event) {
         if (event.subject() instanceof Payload payload) {
             return payload.text();
@@ -101,7 +99,7 @@ public final class EventText {
                 : subject;
     }
 
-    /** The event as a sentence, such as {@code p7 received Leading[leader=3] from p3}. */
+    /// The event as a sentence, such as `p7 received Leading[leader=3] from p3`.
     public static String words(TraceEvent event) {
         String node = event.node().host();
         String subject = subject(event);
@@ -132,20 +130,18 @@ public final class EventText {
         return of(event.subject());
     }
 
-    /** The text of a subject for people. */
+    /// The text of a subject for people.
     public static String of(Object subject) {
         return isOfProgram(subject) ? subject.toString() : readable(Inspected.textOf(subject));
     }
 
-    /** Whether a subject has the text of a program, which is shown as it is. */
+    /// Whether a subject has the text of a program, which is shown as it is.
     public static boolean isOfProgram(Object subject) {
         return subject instanceof Payload || subject instanceof ProgramObservation;
     }
 
-    /**
-     * The text of a subject for people: nodes by name instead of address, durations as in scenario files, optional
-     * values without their wrapper.
-     */
+    /// The text of a subject for people: nodes by name instead of address, durations as in scenario files, optional
+    /// values without their wrapper.
     public static String readable(String subject) {
         String text = VIRTUAL_ADDRESS.matcher(subject).replaceAll("$1");
         if (text.contains("PT")) {
@@ -162,7 +158,7 @@ public final class EventText {
         }
     }
 
-    /** The JDK writes {@code Optional[1]}, and the simulator in a browser writes {@code Optional.of(1)}. */
+    /// The JDK writes `Optional[1]`, and the simulator in a browser writes `Optional.of(1)`.
     private static String withoutOptionals(String text) {
         return unwrapped(unwrapped(text, "Optional[", ']'), "Optional.of(", ')')
                 .replace("Optional.empty()", "none")

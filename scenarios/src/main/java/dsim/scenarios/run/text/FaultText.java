@@ -23,7 +23,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Describes faults, and the nodes that they concern, in words. */
+/// Describes faults, and the nodes that they concern, in words.
 public final class FaultText {
 
     private static final int NAMES_MAX = 4;
@@ -38,13 +38,13 @@ public final class FaultText {
         this.terms = Labs.termsOf(scenario);
     }
 
-    /** Describes a fault whose {@linkplain FaultReport.Line#parts parts} are known, but not yet its effect. */
+    /// Describes a fault whose [parts][FaultReport.Line#parts] are known, but not yet its effect.
     public String of(FaultSchedule.Entry entry, ImmutableList<ImmutableList<Address>> parts) {
         return phrase(new FaultReport.Line(
                 entry, OptionalLong.empty(), OptionalLong.empty(), 0, "", ImmutableList.of(), parts));
     }
 
-    /** Describes the effect of a fault, such as {@code p7 crashes for 3 s}. */
+    /// Describes the effect of a fault, such as `p7 crashes for 3 s`.
     public String of(FaultReport.Line line) {
         return (line.affected() == 0 ? "planned, but without effect: " : "")
                 + phrase(line)
@@ -53,9 +53,7 @@ public final class FaultText {
                 + beforeStart(line);
     }
 
-    /**
-     * Describes the effect of a fault from the side of the nodes, such as {@code n2 is cut off from n1 and n3 for 3 s}.
-     */
+    /// Describes the effect of a fault from the side of the nodes, such as `n2 is cut off from n1 and n3 for 3 s`.
     public String inStory(FaultReport.Line line) {
         return sides(line)
                 .map(sides -> names(sides.fewer) + (sides.fewer.size() == 1 ? " is" : " are") + " cut off from "
@@ -63,7 +61,7 @@ public final class FaultText {
                 .orElseGet(() -> of(line));
     }
 
-    /** Names a fault and its time as a part of a sentence, such as {@code p7's crash at 1.02 s}. */
+    /// Names a fault and its time as a part of a sentence, such as `p7's crash at 1.02 s`.
     public String noun(FaultReport.Line line) {
         Fault fault = line.entry().fault();
         String kind = fault.kind().words().noun();
@@ -91,14 +89,14 @@ public final class FaultText {
         return line.nodes().size() == 1 ? nodes + "'s " + noun : "the " + noun + " of " + nodes;
     }
 
-    /** Names the message that a fault loses or delays, such as {@code p5's Coordinator to p6}. */
+    /// Names the message that a fault loses or delays, such as `p5's Coordinator to p6`.
     public static String ofMessage(Fault fault) {
         MessageIdentity message = fault.singleMessage().orElseThrow();
         return message.from().host() + "'s " + message.type() + " to "
                 + message.to().host();
     }
 
-    /** The two sides of a partition, or of a cut in both directions; empty for other faults. */
+    /// The two sides of a partition, or of a cut in both directions; empty for other faults.
     private static Optional<Sides> sides(FaultReport.Line line) {
         Fault fault = line.entry().fault();
         boolean isOneWay = fault instanceof Fault.OfLinks links && !links.bothWays();
@@ -141,7 +139,7 @@ public final class FaultText {
                 : " (there is no message for it to stop)";
     }
 
-    /** A fault may also come first if it has the same time as the start. */
+    /// A fault may also come first if it has the same time as the start.
     private String beforeStart(FaultReport.Line line) {
         if (line.affected() > 0
                 || line.armedAtNanos().isEmpty()
@@ -167,7 +165,7 @@ public final class FaultText {
         return line.entry().fault().describe(new LinePhrases(line));
     }
 
-    /** Names what a fault has hit, or else what it aims at. */
+    /// Names what a fault has hit, or else what it aims at.
     private final class LinePhrases implements Fault.Phrases {
 
         private final FaultReport.Line line;
@@ -243,9 +241,7 @@ public final class FaultText {
         return line.nodes().isEmpty() ? ((Fault.OfNodes) line.entry().fault()).nodes() : new Target.Nodes(line.nodes());
     }
 
-    /**
-     * The senders (0) or the receivers (1) of a fault of links. A single node on the other side has no link to itself.
-     */
+    /// The senders (0) or the receivers (1) of a fault of links. A single node on the other side has no link to itself.
     private static Target.Nodes side(FaultReport.Line line, int side) {
         return new Target.Nodes(line.parts().get(side).stream()
                 .filter(node -> !line.parts().get(1 - side).equals(List.of(node)))
@@ -264,7 +260,7 @@ public final class FaultText {
         };
     }
 
-    /** Names some nodes, such as {@code p1 and p3}, {@code p5–p9} or {@code 12 nodes}. */
+    /// Names some nodes, such as `p1 and p3`, `p5–p9` or `12 nodes`.
     public String names(List<Address> nodes) {
         int last = nodes.size() - 1;
         if (nodes.size() >= NAMES_MAX && areConsecutive(nodes)) {

@@ -1,4 +1,4 @@
-/** Puts the events, faults, times and verdicts of a run into words. */
+/// Puts the events, faults, times and verdicts of a run into words.
 @NullMarked
 package dsim.scenarios.run.text;
 

@@ -16,15 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Finds the exception to name if a run with {@code exceptions: allowed} does not pass. No check reports such an
- * exception, but the thread that it has ended is often the cause.
- */
+/// Finds the exception to name if a run with `exceptions: allowed` does not pass. No check reports such an exception,
+/// but the thread that it has ended is often the cause.
 public final class AllowedExceptions implements StateSink {
     private static final String KEY = "allowedException";
     private static final int EXCEPTION_MAX = 160;
 
-    /** The errors of connections in Python and Java. Correct programs raise them too, whenever a peer is down. */
+    /// The errors of connections in Python and Java. Correct programs raise them too, whenever a peer is down.
     private static final Pattern OF_CONNECTION = Pattern.compile(
             "[\\w.]*(Connect|BrokenPipe|Socket|EOF|[Tt]imeout|NoRouteToHost)|OSError: \\[Errno (101|107|113)\\]");
 
@@ -51,12 +49,12 @@ public final class AllowedExceptions implements StateSink {
         }
     }
 
-    /** The first exception as a clause. An error of a connection counts only if there was no other exception. */
+    /// The first exception as a clause. An error of a connection counts only if there was no other exception.
     public Optional<String> first() {
         return firstOther.or(() -> firstOfConnection);
     }
 
-    /** The section for a run that has not passed. */
+    /// The section for a run that has not passed.
     public Optional<Section> section() {
         return first().map(clause -> new Paragraphs(
                 KEY,
@@ -64,7 +62,7 @@ public final class AllowedExceptions implements StateSink {
                 ImmutableList.of(clause + ". The scenario allows exceptions, but this one may be the cause.")));
     }
 
-    /** An answer with the exception of a run; it is empty if the run has passed, or had no allowed exception. */
+    /// An answer with the exception of a run; it is empty if the run has passed, or had no allowed exception.
     public static Answer in(List<Section> ofRun) {
         return ofRun.stream()
                 .filter(section -> section.key().equals(KEY))

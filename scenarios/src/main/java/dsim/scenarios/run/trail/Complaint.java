@@ -16,36 +16,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * What a failed check complains about: the steps at which a trail starts, and their nodes. Checks pass their facts and
- * nodes as data. A user's check or checker may only have written a message, and then the names and values in that
- * message take their place.
- */
+/// What a failed check complains about: the steps at which a trail starts, and their nodes. Checks pass their facts and
+/// nodes as data. A user's check or checker may only have written a message, and then the names and values in that
+/// message take their place.
 final class Complaint {
 
     private static final int NODES_MAX = 3;
 
-    /** The facts that the check quotes, latest first. Without any, the last changes of its nodes. */
+    /// The facts that the check quotes, latest first. Without any, the last changes of its nodes.
     final List<Step> facts;
 
-    /** The facts that the check itself has passed. A trail never hides them. */
+    /// The facts that the check itself has passed. A trail never hides them.
     final List<Step> quoted;
 
-    /** How the programs that a checker names have ended just after the time of its failure. */
+    /// How the programs that a checker names have ended just after the time of its failure.
     final List<Step> endings;
 
-    /** When the first of the programs that a checker names has started; 0 for other checks. */
+    /// When the first of the programs that a checker names has started; 0 for other checks.
     final long beginNanos;
 
     final List<Address> nodes;
 
-    /** The quoted operations, by the step of their row: the answer of a read, and the begin of any other operation. */
+    /// The quoted operations, by the step of their row: the answer of a read, and the begin of any other operation.
     final Map<Step, QuotedOperation> operations = new LinkedHashMap<>();
 
-    /** The words of the explanation that may be values: those with a digit, and those in quotes. */
+    /// The words of the explanation that may be values: those with a digit, and those in quotes.
     final List<String> mentioned;
 
-    /** Whether the check failed because something did not happen, rather than at a wrong step. */
+    /// Whether the check failed because something did not happen, rather than at a wrong step.
     final boolean isOmission;
 
     final boolean isException;
@@ -120,10 +118,8 @@ final class Complaint {
                 .toList();
     }
 
-    /**
-     * The exception and the exit with which a program has given up instead of sending its next message, and the
-     * connection that had ended before them. A checker sees neither, so it dates its failure earlier.
-     */
+    /// The exception and the exit with which a program has given up instead of sending its next message, and the
+    /// connection that had ended before them. A checker sees neither, so it dates its failure earlier.
     private List<Step> ending(Address node, List<Step> recorded) {
         List<Step> ending = new ArrayList<>();
         Optional<Step> disconnection = Optional.empty();
@@ -146,9 +142,8 @@ final class Complaint {
         return ending;
     }
 
-    /**
-     * For each node, the line that best matches a checker's message, and an earlier line that the first may contradict.
-     */
+    /// For each node, the line that best matches a checker's message, and an earlier line that the first may
+    /// contradict.
     private List<Step> mentionedLines(List<Address> named) {
         List<Step> lines = (named.isEmpty() ? likelyNodes() : named)
                 .stream()
@@ -161,7 +156,7 @@ final class Complaint {
                 .toList();
     }
 
-    /** The wrong step with its counterpart, and the last changes of the other nodes. */
+    /// The wrong step with its counterpart, and the last changes of the other nodes.
     private List<Step> inPlaceOfFacts(Optional<Step> wrongStep, List<Address> named) {
         List<Step> found = new ArrayList<>();
         wrongStep.ifPresent(found::add);
@@ -174,7 +169,7 @@ final class Complaint {
         return found;
     }
 
-    /** The step at which the check failed, unless it failed at a deadline or at the end of the run. */
+    /// The step at which the check failed, unless it failed at a deadline or at the end of the run.
     private Optional<Step> wrongStep(FailedRun run) {
         if (run.source() == FailedRun.Source.EXCEPTION) {
             return Optional.of(new Step(
@@ -186,7 +181,7 @@ final class Complaint {
                 .map(steps::of);
     }
 
-    /** The earlier observation of the same type that shares the most values with the explanation. */
+    /// The earlier observation of the same type that shares the most values with the explanation.
     private Optional<Step> counterpart(Step wrong) {
         return mostMentioned(steps.all.reversed().stream()
                 .filter(step -> step.isBefore(wrong)
@@ -200,7 +195,7 @@ final class Complaint {
                 .reduce((best, next) -> mentions(next) > mentions(best) ? next : best);
     }
 
-    /** The total length of the mentioned words in a step. A short word may be there by chance. */
+    /// The total length of the mentioned words in a step. A short word may be there by chance.
     private long mentions(Step step) {
         return mentioned.stream()
                 .filter(word -> Words.contains(texts.of(step), word))
@@ -208,11 +203,9 @@ final class Complaint {
                 .sum();
     }
 
-    /**
-     * The nodes to look at if the check names none. That is the node that has last reported a mentioned value.
-     * Otherwise, they are the running node that has been silent for the longest time, since it may have been left
-     * behind, and the running node that reported last.
-     */
+    /// The nodes to look at if the check names none. That is the node that has last reported a mentioned value.
+    /// Otherwise, they are the running node that has been silent for the longest time, since it may have been left
+    /// behind, and the running node that reported last.
     private List<Address> likelyNodes() {
         Optional<Step> match = mostMentioned(steps.all.reversed().stream().filter(Complaint::isReport))
                 .filter(step -> mentions(step) > 2);
@@ -240,7 +233,7 @@ final class Complaint {
         return Stream.of(running.getFirst(), running.getLast()).distinct().toList();
     }
 
-    /** Whether a step is a line of a program, or an observation of an actor other than a client's operation. */
+    /// Whether a step is a line of a program, or an observation of an actor other than a client's operation.
     static boolean isReport(Step step) {
         Object subject = step.subject();
         return step.is(Kind.OBSERVATION)
@@ -251,9 +244,8 @@ final class Complaint {
                                 && !output.line().isBlank()));
     }
 
-    /**
-     * The last report of a node that was no mere repetition. If a program reports its leader, only these reports count.
-     */
+    /// The last report of a node that was no mere repetition. If a program reports its leader, only these reports
+    /// count.
     private Optional<Step> lastChange(Address node) {
         List<Step> latestFirst = steps.at(node).reversed();
         List<Step> reports = latestFirst.stream()
@@ -274,13 +266,13 @@ final class Complaint {
         return reports.stream().skip(change).findFirst().or(() -> start);
     }
 
-    /** Whether a node has run into its exception while it handled an input. */
+    /// Whether a node has run into its exception while it handled an input.
     boolean isFatal(Step input) {
         return isException
                 && facts.stream().anyMatch(fact -> steps.trigger(fact).equals(Optional.of(input)));
     }
 
-    /** The step at which a fact became certain. For an operation, that is its answer. */
+    /// The step at which a fact became certain. For an operation, that is its answer.
     Step completion(Step fact) {
         return Optional.ofNullable(operations.get(fact))
                 .flatMap(QuotedOperation::end)

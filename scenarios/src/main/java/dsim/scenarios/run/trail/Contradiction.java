@@ -7,17 +7,17 @@ import dsim.check.Operation;
 import java.util.List;
 import java.util.Optional;
 
-/** Says in one sentence why some operations are not linearizable, if they follow a well-known pattern. */
+/// Says in one sentence why some operations are not linearizable, if they follow a well-known pattern.
 final class Contradiction {
 
     private final List<QuotedOperation> quoted;
 
-    /** The operation that has found a value which it should not have found. */
+    /// The operation that has found a value which it should not have found.
     private final QuotedOperation finder;
 
     private final Optional<String> found;
 
-    /** The operations that tried to store that value. */
+    /// The operations that tried to store that value.
     private final List<QuotedOperation> sources;
 
     private Contradiction(List<QuotedOperation> quoted, QuotedOperation finder) {
@@ -30,7 +30,7 @@ final class Contradiction {
                 .toList();
     }
 
-    /** Explains operations that are in the order of their ends. */
+    /// Explains operations that are in the order of their ends.
     static Optional<String> among(List<QuotedOperation> quoted) {
         return ImmutableList.copyOf(quoted).reversed().stream()
                 .filter(each -> each.hasSucceeded()
@@ -57,7 +57,7 @@ final class Contradiction {
         return finder.isRead() ? " read " : "'s compare-and-set found ";
     }
 
-    /** Whether an operation shows that another value had replaced the found one before the finder began. */
+    /// Whether an operation shows that another value had replaced the found one before the finder began.
     private boolean provesReplacement(QuotedOperation newer) {
         boolean wasReadBefore = found.isPresent()
                 && sources.size() == 1

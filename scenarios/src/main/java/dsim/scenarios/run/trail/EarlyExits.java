@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Notices programs that could not get going: they exit at their start, or end because they do not find a file. */
+/// Notices programs that could not get going: they exit at their start, or end because they do not find a file.
 public final class EarlyExits implements TraceSink {
 
     private static final String KEY = "earlyExits";
@@ -35,7 +35,7 @@ public final class EarlyExits implements TraceSink {
 
     private final Function<Address, Optional<String>> lastLine;
 
-    /** The start of each node that has exchanged no message since. */
+    /// The start of each node that has exchanged no message since.
     private final Map<Address, Long> silentSinceNanos = new HashMap<>();
 
     private final Set<Address> exitedAtStart = new HashSet<>();
@@ -80,7 +80,7 @@ public final class EarlyExits implements TraceSink {
         return false;
     }
 
-    /** A section that says so if all programs of a scenario have exited at their start. */
+    /// A section that says so if all programs of a scenario have exited at their start.
     public Optional<Section> section(Scenario scenario) {
         List<Address> programs = scenario.nodes(Group::runsPrograms).toList();
         if (!exitedAtStart.containsAll(programs)) {
@@ -102,7 +102,7 @@ public final class EarlyExits implements TraceSink {
         return Optional.of(new Paragraphs(KEY, "", ImmutableList.of(exits + ending)));
     }
 
-    /** A warning that names the working directory of the first program that has missed a file. */
+    /// A warning that names the working directory of the first program that has missed a file.
     public Optional<String> missingFile(Programs programs) {
         return missingFiles.stream()
                 .findFirst()
@@ -114,7 +114,7 @@ public final class EarlyExits implements TraceSink {
         return (cwd.isEmpty() ? "" : "'" + cwd + "' in ") + "the group's folder (by default, the scenario's folder)";
     }
 
-    /** An answer that begins with the early exits of a run that has not passed; it is empty if some program went on. */
+    /// An answer that begins with the early exits of a run that has not passed; it is empty if some program went on.
     public static Answer in(List<Section> ofRun) {
         return ofRun.stream()
                 .filter(section -> section.key().equals(KEY))

@@ -10,16 +10,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Proposes what each fault did: the last message before it, what it lost, delayed, closed or blocked, and the first
- * message after it.
- */
+/// Proposes what each fault did: the last message before it, what it lost, delayed, closed or blocked, and the first
+/// message after it.
 record EffectRules(Ranking ranking, StepsToFailure steps, Faults faults) {
 
-    /** If a run has no more faults than this, as after shrinking, all of them are likely to matter. */
+    /// If a run has no more faults than this, as after shrinking, all of them are likely to matter.
     private static final int FEW_FAULTS = 3;
 
-    /** Of many faults, only the faults count that other rules have connected with the failure. */
+    /// Of many faults, only the faults count that other rules have connected with the failure.
     void showEffects() {
         List<Step> chosen = faults.all.reversed().stream()
                 .filter(fault -> faults.all.size() <= FEW_FAULTS
@@ -64,7 +62,7 @@ record EffectRules(Ranking ranking, StepsToFailure steps, Faults faults) {
         ranking.propose(rank + 2 * NEXT, before.limit(1));
     }
 
-    /** A loss matters from the first message on, but a delay matters most for the message that arrives last. */
+    /// A loss matters from the first message on, but a delay matters most for the message that arrives last.
     private List<Step> mostTelling(List<Step> hit) {
         List<Step> missing = hit.stream().filter(step -> step.is(Kind.SEND)).toList();
         return ranking.varied(
@@ -73,7 +71,7 @@ record EffectRules(Ranking ranking, StepsToFailure steps, Faults faults) {
                 .toList();
     }
 
-    /** Proposes a request whose answer a fault has disturbed, and the first repetition of that request. */
+    /// Proposes a request whose answer a fault has disturbed, and the first repetition of that request.
     private void showRetry(Step request, int rank) {
         ranking.propose(
                 rank,

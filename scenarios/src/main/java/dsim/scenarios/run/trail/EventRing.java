@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.Stream;
 
-/** Keeps the latest events of a run. It reuses its objects, so that a long run allocates no memory for them. */
+/// Keeps the latest events of a run. It reuses its objects, so that a long run allocates no memory for them.
 final class EventRing {
 
     private static final int EVENTS_MAX = 1 << 16;
@@ -48,7 +48,7 @@ final class EventRing {
         return oldest;
     }
 
-    /** A step for each event, oldest first. */
+    /// A step for each event, oldest first.
     Stream<Step> steps() {
         return slots.stream().map(slot -> new Step(slot.event, slot.index));
     }

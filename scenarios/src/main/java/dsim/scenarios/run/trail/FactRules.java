@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Proposes the facts of a failure, and what their nodes had just received and reported. */
+/// Proposes the facts of a failure, and what their nodes had just received and reported.
 record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, MessageText texts, List<String> values) {
 
     void showFacts() {
@@ -50,10 +50,8 @@ record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Mes
                 .forEach(this::showSource);
     }
 
-    /**
-     * Follows the node that answered a request wrongly: proposes its last message with a quoted value, or else its
-     * rarest messages.
-     */
+    /// Follows the node that answered a request wrongly: proposes its last message with a quoted value, or else its
+    /// rarest messages.
     private void showSource(Step request) {
         List<Step> received = steps.before(request.node(), request)
                 .filter(step -> step.is(Kind.DELIVER))
@@ -67,9 +65,7 @@ record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Mes
                         .orElseGet(() -> ranking.varied(received.stream()).limit(2)));
     }
 
-    /**
-     * Proposes what the node of a fact had just received and reported, and the requests that those messages answered.
-     */
+    /// Proposes what the node of a fact had just received and reported, and the requests that those messages answered.
     private void explain(Step fact, int offset) {
         List<Step> inputs = steps.inputs(fact);
         boolean isReaction =
@@ -123,17 +119,15 @@ record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Mes
         }
     }
 
-    /**
-     * Whether a message contains none of the quoted values. If it has led to a fact, an earlier message has prepared
-     * that fact.
-     */
+    /// Whether a message contains none of the quoted values. If it has led to a fact, an earlier message has prepared
+    /// that fact.
     private boolean lacksValues(Step message) {
         return message.isMessage()
                 && !values.isEmpty()
                 && values.stream().noneMatch(value -> Words.contains(texts.of(message), value));
     }
 
-    /** The last different message of the same type on the same link, and its answer; empty if it had no answer. */
+    /// The last different message of the same type on the same link, and its answer; empty if it had no answer.
     private Stream<Step> exchangeBefore(Step message) {
         return steps.before(message.node(), message)
                 .filter(step -> step.channel().equals(message.channel())
@@ -146,7 +140,7 @@ record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Mes
                         .flatMap(answer -> Stream.of(request, answer)));
     }
 
-    /** The last messages before a step that told its node something new, latest first, and one of each type. */
+    /// The last messages before a step that told its node something new, latest first, and one of each type.
     private Stream<Step> newsBefore(Step step) {
         List<Step> news = StepsToFailure.firstOfEach(
                         steps.at(step.node()).stream().filter(each -> each.is(Kind.DELIVER) && each.isBefore(step)),
@@ -159,10 +153,8 @@ record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Mes
                 .filter(each -> each.repetitions < PROPOSALS_MAX);
     }
 
-    /**
-     * The earlier reports of a node, latest first. A program's line and the fact that was read from it count as one
-     * report.
-     */
+    /// The earlier reports of a node, latest first. A program's line and the fact that was read from it count as one
+    /// report.
     private Stream<Step> reportsBefore(Step step) {
         Set<Step> sources = complaint.facts.stream()
                 .flatMap(fact -> Stream.of(fact, complaint.completion(fact)))
@@ -178,10 +170,8 @@ record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Mes
                         || event.line().isEmpty());
     }
 
-    /**
-     * Proposes what the nodes reported just as they took the steps of the trail, and where their threads were
-     * interrupted.
-     */
+    /// Proposes what the nodes reported just as they took the steps of the trail, and where their threads were
+    /// interrupted.
     void showRemarks(List<Step> core) {
         for (Step row : core) {
             if (!(row.subject() instanceof Operation)) {
@@ -211,7 +201,7 @@ record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Mes
                         .limit(2));
     }
 
-    /** Proposes the line that a program printed when it received one of the more telling messages. */
+    /// Proposes the line that a program printed when it received one of the more telling messages.
     void showReactions() {
         List<Step> received = ranking.ranked().stream()
                 .filter(step -> step.is(Kind.DELIVER)

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Proposes the faults, disturbed messages and changes of roles around the core of a trail. */
+/// Proposes the faults, disturbed messages and changes of roles around the core of a trail.
 record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Faults faults) {
 
-    /** Proposes the last messages to the trail's nodes that were lost, late or duplicated while the trail went on. */
+    /// Proposes the last messages to the trail's nodes that were lost, late or duplicated while the trail went on.
     void showDisturbances(List<Step> core) {
         Set<Address> nodes = Ranking.nodesIn(core);
         long begin = Ranking.beginOf(core);
@@ -31,10 +31,8 @@ record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Fa
         ranking.propose(POSSIBLE, ranking.varied(disturbed.stream()).limit(3));
     }
 
-    /**
-     * Proposes the moment at which each node of the trail last took a role, unless one of its reports shows that
-     * moment.
-     */
+    /// Proposes the moment at which each node of the trail last took a role, unless one of its reports shows that
+    /// moment.
     void showRoles(List<Step> core, List<FailedRun.Promotion> promotions) {
         Set<Address> nodes = Ranking.nodesIn(core);
         Stream<Step> latestFirst = promotions.reversed().stream()
@@ -55,7 +53,7 @@ record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Fa
                         Stream.concat(steps.causes(vote).limit(1), Stream.of(vote))));
     }
 
-    /** The step in which a node took a role. There is none if the node only got its role back at the end of a pause. */
+    /// The step in which a node took a role. There is none if the node only got its role back at the end of a pause.
     private Optional<Step> stepOf(FailedRun.Promotion promotion) {
         List<Step> ofNode = steps.at(promotion.node()).reversed();
         Optional<Step> report = ofNode.stream()
@@ -73,7 +71,7 @@ record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Fa
                 Long.MAX_VALUE));
     }
 
-    /** Proposes the crashes and pauses of the trail's nodes, and the faults that have disturbed its messages. */
+    /// Proposes the crashes and pauses of the trail's nodes, and the faults that have disturbed its messages.
     void showFaults(List<Step> core) {
         long begin = Ranking.beginOf(core);
         List<Step> outages = core.stream()
@@ -111,10 +109,8 @@ record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Fa
         ranking.ranked().stream().filter(step -> step.is(Kind.CRASH)).forEach(this::showLostState);
     }
 
-    /**
-     * Proposes what a node had saved when it crashed, what a power loss took from its files, and its first line
-     * afterwards.
-     */
+    /// Proposes what a node had saved when it crashed, what a power loss took from its files, and its first line
+    /// afterwards.
     private void showLostState(Step crash) {
         ranking.propose(
                 ranking.rankOf(crash) + (complaint.isOmission ? DIRECT : NEXT),

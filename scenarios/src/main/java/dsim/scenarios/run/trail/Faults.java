@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The faults that had an effect before a failure, and the messages that each of them has disturbed. */
+/// The faults that had an effect before a failure, and the messages that each of them has disturbed.
 final class Faults {
 
-    /** If a fault hits more nodes, its row counts them. */
+    /// If a fault hits more nodes, its row counts them.
     private static final int NAMES_MAX = 8;
 
-    /** A step for each fault of the network or of a clock, and for each crash or pause of a node, oldest first. */
+    /// A step for each fault of the network or of a clock, and for each crash or pause of a node, oldest first.
     final ImmutableList<Step> all;
 
     Faults(FailedRun run, StepsToFailure steps) {
@@ -51,10 +51,8 @@ final class Faults {
         return fault;
     }
 
-    /**
-     * The steps that show a disturbance. If its events were not kept, or came after the failure, a new step describes
-     * it.
-     */
+    /// The steps that show a disturbance. If its events were not kept, or came after the failure, a new step describes
+    /// it.
     List<Step> stepsOf(Disturbance disturbance, StepsToFailure steps) {
         if (!(disturbance instanceof Disturbance.OfFault fault)) {
             return List.of(faultAt(0, disturbance));
@@ -70,7 +68,7 @@ final class Faults {
         return kept.isEmpty() || kept.size() > NAMES_MAX ? List.of(described) : kept;
     }
 
-    /** The step of a crash also tells of its restart. */
+    /// The step of a crash also tells of its restart.
     private static boolean tellsOf(Step step, FaultReport.Line line) {
         long nanos = kindOf(line).effect() == FaultKind.Effect.STARTS_NODES ? endOf(step) : step.atNanos();
         return step.subject().equals(line)
@@ -83,12 +81,12 @@ final class Faults {
         return new Step(new TraceEvent().set(Kind.FAULT, nanos, TraceEvent.noNode(), fault), 0);
     }
 
-    /** The faults that were not over when the check failed, latest first. */
+    /// The faults that were not over when the check failed, latest first.
     Stream<Step> lasting() {
         return all.reversed().stream().filter(fault -> fault.end.isEmpty());
     }
 
-    /** The cuts and partitions that still separate some of the nodes when the check fails, latest first. */
+    /// The cuts and partitions that still separate some of the nodes when the check fails, latest first.
     Stream<Step> separating(List<Address> nodes) {
         return lasting()
                 .filter(fault -> fault.subject() instanceof FaultReport.Line line
@@ -96,7 +94,7 @@ final class Faults {
                         && nodes.stream().anyMatch(from -> nodes.stream().anyMatch(to -> covers(line, from, to))));
     }
 
-    /** When a fault ended; {@link Long#MAX_VALUE} if it lasts. */
+    /// When a fault ended; [Long#MAX_VALUE] if it lasts.
     static long endOf(Step fault) {
         return fault.end.map(TraceEvent::timeNanos).orElse(Long.MAX_VALUE);
     }
@@ -107,7 +105,7 @@ final class Faults {
                 .toList());
     }
 
-    /** Whether a message has not arrived because a fault has lost its segment, which TCP is going to repeat. */
+    /// Whether a message has not arrived because a fault has lost its segment, which TCP is going to repeat.
     boolean isHeldByTcp(Step message) {
         return message.subject() instanceof Payload
                 && causeOf(message)
@@ -116,14 +114,14 @@ final class Faults {
                         .isPresent();
     }
 
-    /** Whether a message travels on a link that a fault affects, or comes from the node that a fault stops. */
+    /// Whether a message travels on a link that a fault affects, or comes from the node that a fault stops.
     static boolean isOnLinkOf(Step fault, Step message) {
         return fault.subject() instanceof FaultReport.Line line
                 ? covers(line, message.sender(), message.receiver())
                 : fault.node().equals(message.sender());
     }
 
-    /** Whether a fault has ended a connection, or has kept it from opening. */
+    /// Whether a fault has ended a connection, or has kept it from opening.
     private static boolean hasCutOff(Step fault, Step trouble) {
         Address peer = trouble.event.peer();
         if (trouble.atNanos() < fault.atNanos() || trouble.origin.atNanos() > endOf(fault)) {
@@ -141,7 +139,7 @@ final class Faults {
         return line.entry().fault().kind();
     }
 
-    /** Whether a fault loses or delays a single message. The row of that message then says it all. */
+    /// Whether a fault loses or delays a single message. The row of that message then says it all.
     static boolean hitsOneMessage(Step fault) {
         return fault.subject() instanceof FaultReport.Line line && kindOf(line).scope() == FaultKind.Scope.MESSAGE;
     }
@@ -150,10 +148,8 @@ final class Faults {
         return (line.entry().fault().singleMessage().isPresent() ? line.firedAtNanos() : line.armedAtNanos()).orElse(0);
     }
 
-    /**
-     * The fault that has lost, delayed or duplicated a message, or has cut off a connection; empty if the ordinary
-     * network did.
-     */
+    /// The fault that has lost, delayed or duplicated a message, or has cut off a connection; empty if the ordinary
+    /// network did.
     Optional<Step> causeOf(Step message) {
         return all.reversed().stream()
                 .filter(fault -> hasDisturbed(fault, message))
@@ -185,7 +181,7 @@ final class Faults {
                                 && (isLostBy(DropReason.DOWN, message) || isLostBy(DropReason.CLOSED, message))));
     }
 
-    /** TCP repeats what is lost, so a cut or a loss may also delay a message, or end its connection. */
+    /// TCP repeats what is lost, so a cut or a loss may also delay a message, or end its connection.
     private static boolean canExplain(FaultKind kind, Step message) {
         boolean isDatagram = message.subject() instanceof Payload payload && payload.isDatagram();
         boolean isHeldUp = !isDatagram && (message.isLate || isLostBy(DropReason.CLOSED, message));
@@ -217,7 +213,7 @@ final class Faults {
         return parts.stream().anyMatch(block -> block.contains(from) != block.contains(to));
     }
 
-    /** Counts the faults that are not among some steps, as a sentence; empty if there are none. */
+    /// Counts the faults that are not among some steps, as a sentence; empty if there are none.
     Optional<String> summaryWithout(Set<Step> shown) {
         List<Step> others = all.stream()
                 .filter(fault -> !shown.contains(fault))

@@ -1,6 +1,5 @@
 package dsim.scenarios.run.trail;
 
-import dsim.trace.Inspected;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
@@ -8,6 +7,7 @@ import com.google.common.io.BaseEncoding;
 import dsim.document.Numbers;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.Bookkeeping;
+import dsim.trace.Inspected;
 import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Writes the content of a message or an observation in few characters, such as {@code term=4 granted=true}. */
+/// Writes the content of a message or an observation in few characters, such as `term=4 granted=true`.
 public final class MessageText {
 
     private static final String GAP = "...";
@@ -30,11 +30,11 @@ public final class MessageText {
     private static final Pattern RECORD = Pattern.compile("\\b[A-Z]\\w*\\[");
     private static final Pattern KEY = Pattern.compile("[\"']([^\"' ]+)[\"']: ?");
 
-    /** A string that needs no quotes, because nobody would take it for a number or another literal. */
+    /// A string that needs no quotes, because nobody would take it for a number or another literal.
     private static final Pattern QUOTED_WORD = Pattern.compile(
             "[\"'](?!(?:[-+]?[0-9.]+(?:[eE][-+]?[0-9]+)?|[Tt]rue|[Ff]alse|null|None)[\"'])([^\"' ,=]+)[\"']");
 
-    /** The value of a record's field, which may itself be a record or a list. */
+    /// The value of a record's field, which may itself be a record or a list.
     private static final String FIELD_VALUE = "[^,\\[]*(\\[[^\\[\\]]*])?(?=, |$)";
 
     private static final Pattern COMMA_BEFORE_FIELD = Pattern.compile(", ?(\\w+=)");
@@ -48,17 +48,17 @@ public final class MessageText {
         this.readable = readable;
     }
 
-    /** The text of a step's subject. For a message, it includes the type. */
+    /// The text of a step's subject. For a message, it includes the type.
     String of(Step step) {
         return contents.computeIfAbsent(step, _ -> read(step, fields -> fields));
     }
 
-    /** The text of a message without the fields that the narration and the player leave out too. */
+    /// The text of a message without the fields that the narration and the player leave out too.
     String withoutBookkeeping(Step message) {
         return read(message, fields -> withoutBookkeeping(message.subject(), fields));
     }
 
-    /** Removes the bookkeeping from the comma-separated fields of a message. */
+    /// Removes the bookkeeping from the comma-separated fields of a message.
     public static String withoutBookkeeping(Object subject, String fields) {
         String content = fields;
         if (MessageTypes.contentOf(subject) instanceof Bookkeeping message) {
@@ -88,7 +88,7 @@ public final class MessageText {
                 : text;
     }
 
-    /** Quotes a part of a split write. */
+    /// Quotes a part of a split write.
     static String ofPart(Payload part) {
         byte[] bytes = part.bytes().toByteArray();
         if (isUnreadable(part)) {
@@ -116,7 +116,7 @@ public final class MessageText {
         return String.join(" ", words);
     }
 
-    /** Whether the text of a message is only its bytes in hexadecimal digits. */
+    /// Whether the text of a message is only its bytes in hexadecimal digits.
     private static boolean isUnreadable(Payload payload) {
         byte[] bytes = payload.bytes().toByteArray();
         return bytes.length > 0
@@ -129,10 +129,8 @@ public final class MessageText {
         return COMMA_BEFORE_FIELD.matcher(fields).replaceAll(" $1");
     }
 
-    /**
-     * Shortens a text to about a given length. It keeps the first word and the given values, then the words next to
-     * these values and the outer fields, and then as much else as fits.
-     */
+    /// Shortens a text to about a given length. It keeps the first word and the given values, then the words next to
+    /// these values and the outer fields, and then as much else as fits.
     static String shortened(String text, int length, List<String> values) {
         if (text.length() <= length) {
             return text;
@@ -155,7 +153,7 @@ public final class MessageText {
         return joined(words, kept);
     }
 
-    /** For each word, a number that is the lower the more the word matters. */
+    /// For each word, a number that is the lower the more the word matters.
     private static int[] costs(List<String> words, List<String> values) {
         List<Integer> hits = values.stream()
                 .flatMap(value -> IntStream.range(0, words.size())
@@ -177,7 +175,7 @@ public final class MessageText {
         return costs;
     }
 
-    /** Cuts a long word around the first value in it. */
+    /// Cuts a long word around the first value in it.
     private static String cut(String word, List<String> values) {
         int at = values.stream()
                 .filter(value -> Words.contains(word, value))

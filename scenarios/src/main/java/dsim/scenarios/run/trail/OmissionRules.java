@@ -14,16 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Proposes what the nodes were waiting for, if a check has failed because something did not happen. */
+/// Proposes what the nodes were waiting for, if a check has failed because something did not happen.
 record OmissionRules(Ranking ranking, StepsToFailure steps, Complaint complaint, List<String> values) {
 
-    /** Limits the search in runs with many nodes. */
+    /// Limits the search in runs with many nodes.
     private static final int CHANNELS_MAX = 200;
 
-    /**
-     * A node has sent its last message at a time. A trail has to say so, since it also leaves out messages that were
-     * sent.
-     */
+    /// A node has sent its last message at a time. A trail has to say so, since it also leaves out messages that were
+    /// sent.
     record Silence(long sinceNanos) {}
 
     void showOmission() {
@@ -33,7 +31,7 @@ record OmissionRules(Ranking ranking, StepsToFailure steps, Complaint complaint,
         showRetries();
     }
 
-    /** Proposes what a node sent and was sent after its last change, and where it still waits. */
+    /// Proposes what a node sent and was sent after its last change, and where it still waits.
     private void showWaiting(Address node, int rank) {
         long since = complaint.facts.stream()
                 .filter(fact -> fact.node().equals(node))
@@ -69,10 +67,8 @@ record OmissionRules(Ranking ranking, StepsToFailure steps, Complaint complaint,
                                         && !waiting.places().isEmpty())));
     }
 
-    /**
-     * Proposes the messages on which any node has got stuck, so that it repeats them to the end, and what that node has
-     * missed since.
-     */
+    /// Proposes the messages on which any node has got stuck, so that it repeats them to the end, and what that node
+    /// has missed since.
     private void showRetries() {
         List<Step> retries = StepsToFailure.firstOfEach(steps.messages.reversed().stream(), Step::channel)
                 .filter(last -> last.isRepetition)
@@ -101,9 +97,7 @@ record OmissionRules(Ranking ranking, StepsToFailure steps, Complaint complaint,
         }
     }
 
-    /**
-     * A step at the time of the failure, if a running node has been silent for most of the time since its last change.
-     */
+    /// A step at the time of the failure, if a running node has been silent for most of the time since its last change.
     private Optional<Step> silence(Address node, long changeNanos) {
         if (steps.at(node).stream().anyMatch(step -> step.is(Kind.CRASH) && step.end.isEmpty())) {
             return Optional.empty();

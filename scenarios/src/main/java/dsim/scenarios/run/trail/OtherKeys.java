@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Recognizes the traffic of a store that concerns only other keys than the key whose history is wrong. */
+/// Recognizes the traffic of a store that concerns only other keys than the key whose history is wrong.
 final class OtherKeys {
 
     private final StepsToFailure steps;
@@ -31,7 +31,7 @@ final class OtherKeys {
         }
     }
 
-    /** Whether a step names only other keys. An answer that names no key concerns the key of its request. */
+    /// Whether a step names only other keys. An answer that names no key concerns the key of its request.
     boolean include(Step step) {
         if (others.isEmpty() || names(step, quoted)) {
             return false;

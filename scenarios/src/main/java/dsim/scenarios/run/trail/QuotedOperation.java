@@ -7,26 +7,22 @@ import dsim.trace.TraceEvent;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * An operation that a failed check of a history quotes.
- *
- * @param begin the event of its begin
- * @param end the event of its answer; empty if there was none before the failure
- */
+/// An operation that a failed check of a history quotes.
+///
+/// @param begin the event of its begin
+/// @param end the event of its answer; empty if there was none before the failure
 record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
 
-    /**
-     * The operations that a verdict quotes, in the order of their ends.
-     *
-     * @param history all events of the run whose subject is an {@link Operation}
-     */
+    /// The operations that a verdict quotes, in the order of their ends.
+    ///
+    /// @param history all events of the run whose subject is an [Operation]
     static List<QuotedOperation> of(Verdict verdict, List<TraceEvent> history) {
         return verdict.quoted().stream()
                 .map(position -> at(position.intValue() - 1, history, verdict.atNanos()))
                 .toList();
     }
 
-    /** A restarted node may use an id again, and a failed operation may still get an answer. */
+    /// A restarted node may use an id again, and a failed operation may still get an answer.
     private static QuotedOperation at(int index, List<TraceEvent> history, long untilNanos) {
         TraceEvent begin = history.get(index);
         long id = ((Operation) begin.subject()).id();
@@ -51,7 +47,7 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
         return begin.subject() instanceof Operation.Read;
     }
 
-    /** Whether the operation certainly had no effect. */
+    /// Whether the operation certainly had no effect.
     boolean isRefused() {
         return end.filter(event -> event.subject() instanceof Operation.Failed).isPresent()
                 || (begin.subject() instanceof Operation.CompareAndSet
@@ -62,7 +58,7 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
         return end.isPresent() && !isRefused();
     }
 
-    /** Whether this operation had succeeded before another began. */
+    /// Whether this operation had succeeded before another began.
     boolean precedes(QuotedOperation other) {
         return hasSucceeded() && end.orElseThrow().index() < other.begin.index();
     }
@@ -71,7 +67,7 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
         return end.flatMap(event -> event.subject() instanceof Operation.Done done ? done.value() : Optional.empty());
     }
 
-    /** The value that the operation has read, or tries to store. */
+    /// The value that the operation has read, or tries to store.
     Optional<String> value() {
         if (begin.subject() instanceof Operation.Write write) {
             return Optional.of(write.value());
@@ -85,7 +81,7 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
         return value.orElse("nothing");
     }
 
-    /** Describes the operation after the name of its node, such as {@code writes k = 7 (acknowledged at 1.020 s)}. */
+    /// Describes the operation after the name of its node, such as `writes k = 7 (acknowledged at 1.020 s)`.
     String words() {
         if (isRead() && hasSucceeded()) {
             return action() + " (asked at " + RunText.time(begin.timeNanos()) + ")";

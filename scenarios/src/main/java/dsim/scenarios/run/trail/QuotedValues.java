@@ -12,18 +12,15 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Chooses the strings by which a trail recognizes the messages that belong to the facts of a failure. */
+/// Chooses the strings by which a trail recognizes the messages that belong to the facts of a failure.
 record QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts) {
 
     private static final int WORDS_OF_FACT_MAX = 2;
 
-    /** Shorter numbers also occur by chance, as counters and identifiers. */
+    /// Shorter numbers also occur by chance, as counters and identifiers.
     private static final int DISTINCT_DIGITS = 3;
 
-    /**
-     * The values, beginning with the latest fact. A small number comes with the name of its field, as in
-     * {@code term=4}.
-     */
+    /// The values, beginning with the latest fact. A small number comes with the name of its field, as in `term=4`.
     static List<String> of(Complaint complaint, StepsToFailure steps, MessageText texts) {
         QuotedValues values = new QuotedValues(complaint, steps, texts);
         return complaint.facts.stream()
@@ -32,7 +29,7 @@ record QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts
                 .toList();
     }
 
-    /** Of a long value, such as a list, only the words matter in which it differs from the other facts. */
+    /// Of a long value, such as a list, only the words matter in which it differs from the other facts.
     private List<String> telling(Step fact) {
         List<String> own = words(fact);
         List<List<String>> others = complaint.facts.stream()
@@ -82,10 +79,8 @@ record QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts
         return subject instanceof Property.DeliveredBy by ? by.delivery() : subject;
     }
 
-    /**
-     * A value such as {@code 6001:msg8} stays whole if messages carry it so, since each of its parts occurs in other
-     * values too.
-     */
+    /// A value such as `6001:msg8` stays whole if messages carry it so, since each of its parts occurs in other values
+    /// too.
     private List<String> wordsOf(String value) {
         List<String> words = Words.of(value);
         boolean isCarried = words.size() > 1
@@ -94,10 +89,8 @@ record QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts
         return isCarried ? List.of(value) : words;
     }
 
-    /**
-     * Whether a quoted value, such as {@code commit}, was also decided for another key. Then the key says more than the
-     * value.
-     */
+    /// Whether a quoted value, such as `commit`, was also decided for another key. Then the key says more than the
+    /// value.
     private boolean areDecisionsGeneric() {
         return complaint.facts.stream()
                 .anyMatch(fact -> fact.subject() instanceof Property.Decided quoted
@@ -111,7 +104,7 @@ record QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts
         return Words.isNumber(word) && word.length() < DISTINCT_DIGITS;
     }
 
-    /** A small number counts only if the messages around the facts contain it, and then only in the same field. */
+    /// A small number counts only if the messages around the facts contain it, and then only in the same field.
     private Optional<String> qualified(String word, Step fact) {
         if (!isSmallNumber(word)) {
             return Optional.of(word);

@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Orders the steps of a failed run by how much they explain. Each rule proposes a few steps with a rank, and a lower
- * rank comes first. The further proposals of a rule get ever higher ranks, so that no rule can fill the trail alone.
- */
+/// Orders the steps of a failed run by how much they explain. Each rule proposes a few steps with a rank, and a lower
+/// rank comes first. The further proposals of a rule get ever higher ranks, so that no rule can fill the trail alone.
 final class Ranking {
 
     static final int FACT = 0;
@@ -25,7 +23,7 @@ final class Ranking {
     static final int POSSIBLE = 30;
     static final int BACKGROUND = 40;
 
-    /** The difference in rank between two successive proposals of a rule. */
+    /// The difference in rank between two successive proposals of a rule.
     static final int NEXT = 3;
 
     static final int PROPOSALS_MAX = 12;
@@ -34,10 +32,10 @@ final class Ranking {
     private final Complaint complaint;
     private final OtherKeys otherKeys;
 
-    /** The nodes of the complaint, and the nodes whose messages have triggered its facts. */
+    /// The nodes of the complaint, and the nodes whose messages have triggered its facts.
     private final Set<Address> central = new HashSet<>();
 
-    /** The inputs to which the nodes have reacted with the facts. */
+    /// The inputs to which the nodes have reacted with the facts.
     private final List<Step> triggers = new ArrayList<>();
 
     private final Map<Step, Integer> ranks = new LinkedHashMap<>();
@@ -53,17 +51,17 @@ final class Ranking {
         triggers.forEach(input -> central.add(input.sender()));
     }
 
-    /** The steps proposed so far that are likely to be shown. Later rules add what surrounds them. */
+    /// The steps proposed so far that are likely to be shown. Later rules add what surrounds them.
     List<Step> core() {
         return ranked().stream().filter(step -> rankOf(step) < POSSIBLE).toList();
     }
 
-    /** The {@link #ranked} steps without those that would only fill a short trail. */
+    /// The [#ranked] steps without those that would only fill a short trail.
     List<Step> withoutBackground() {
         return ranked().stream().filter(step -> rankOf(step) < BACKGROUND).toList();
     }
 
-    /** The steps that may explain the failure, the most telling first. */
+    /// The steps that may explain the failure, the most telling first.
     List<Step> ranked() {
         return ranks.keySet().stream()
                 .sorted(Comparator.comparingInt(this::rankOf))
@@ -91,11 +89,9 @@ final class Ranking {
         }
     }
 
-    /**
-     * A restart is told with its crash, and a timer shows in what its node does next. Other keys, messages after the
-     * wrong step or before the start of the programs that a checker names, and messages to a node that does not exist
-     * explain nothing.
-     */
+    /// A restart is told with its crash, and a timer shows in what its node does next. Other keys, messages after the
+    /// wrong step or before the start of the programs that a checker names, and messages to a node that does not exist
+    /// explain nothing.
     boolean isInformative(Step step) {
         boolean isAfterwards = !complaint.isOmission
                 && step.is(Kind.SEND)
@@ -109,17 +105,15 @@ final class Ranking {
                 && (!otherKeys.include(step) || triggers.contains(step));
     }
 
-    /** Messages between the central nodes come first, then messages to these nodes, and then messages from them. */
+    /// Messages between the central nodes come first, then messages to these nodes, and then messages from them.
     int distance(Step message) {
         return (central.contains(message.receiver()) ? 0 : 2)
                 + (central.contains(message.sender()) ? 0 : 1)
                 + (message.sender().equals(message.receiver()) ? 2 : 0);
     }
 
-    /**
-     * The first message of each type on each link. Each type is shown once before any is repeated, and rare types come
-     * first.
-     */
+    /// The first message of each type on each link. Each type is shown once before any is repeated, and rare types come
+    /// first.
     Stream<Step> varied(Stream<Step> messages) {
         List<Step> first = StepsToFailure.firstOfEach(messages.filter(this::isInformative), Step::channel)
                 .sorted(Comparator.comparingInt(steps::frequency).thenComparingInt(this::distance))

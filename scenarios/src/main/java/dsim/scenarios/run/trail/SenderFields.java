@@ -10,10 +10,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The fields in which messages only repeat who has sent them. A row that is too long does without them, since it names
- * the sender.
- */
+/// The fields in which messages only repeat who has sent them. A row that is too long does without them, since it names
+/// the sender.
 final class SenderFields {
 
     private static final int EXAMINED_MAX = 1000;
@@ -21,7 +19,7 @@ final class SenderFields {
 
     private final Set<String> names = new HashSet<>();
 
-    /** Finds the fields that occur in several types of messages, and in which each sender has one value of its own. */
+    /// Finds the fields that occur in several types of messages, and in which each sender has one value of its own.
     SenderFields(List<Step> recorded, MessageText texts) {
         SetMultimap<String, List<String>> uses = LinkedHashMultimap.create();
         SetMultimap<String, String> types = LinkedHashMultimap.create();

@@ -19,15 +19,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Puts the two parts of each split write together again. A program that reads on until its message is complete never
- * notices the split.
- *
- * @param writes finds the writes that end in a message
- */
+/// Puts the two parts of each split write together again. A program that reads on until its message is complete never
+/// notices the split.
+///
+/// @param writes finds the writes that end in a message
 record SplitWrites(Function<Payload, List<Payload>> writes, Verdict failure) {
 
-    /** Replaces the steps of both parts by steps of the whole write, which arrives with its second part. */
+    /// Replaces the steps of both parts by steps of the whole write, which arrives with its second part.
     List<Step> joined(List<Step> recorded) {
         Set<Long> fatal = Sets.union(messagesBeforeWrongSteps(recorded), partsThatArrivedAlone(recorded));
         List<Step> joined = new ArrayList<>();
@@ -51,9 +49,7 @@ record SplitWrites(Function<Payload, List<Payload>> writes, Verdict failure) {
         return joined;
     }
 
-    /**
-     * The ids of the first parts whose rest did not arrive, for example because the program had closed the connection.
-     */
+    /// The ids of the first parts whose rest did not arrive, for example because the program had closed the connection.
     private Set<Long> partsThatArrivedAlone(List<Step> recorded) {
         Set<Long> arrived = recorded.stream()
                 .filter(step -> step.is(Kind.DELIVER))
@@ -70,10 +66,8 @@ record SplitWrites(Function<Payload, List<Payload>> writes, Verdict failure) {
         return alone;
     }
 
-    /**
-     * The ids of the messages that nodes had received last when they raised an exception, or reported a fact of the
-     * failure.
-     */
+    /// The ids of the messages that nodes had received last when they raised an exception, or reported a fact of the
+    /// failure.
     private Set<Long> messagesBeforeWrongSteps(List<Step> recorded) {
         Set<Long> facts = Stream.concat(failure.cause().stream(), failure.facts().stream())
                 .map(TraceEvent::index)

@@ -10,10 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A possible row of a trail. A message is a single step: its arrival, or its sending if it had not arrived when the
- * check failed. {@link StepsToFailure} fills in what it learns about a step from other events.
- */
+/// A possible row of a trail. A message is a single step: its arrival, or its sending if it had not arrived when the
+/// check failed. [StepsToFailure] fills in what it learns about a step from other events.
 final class Step {
 
     static final Comparator<Step> IN_ORDER =
@@ -21,38 +19,34 @@ final class Step {
 
     final TraceEvent event;
 
-    /** The position of the event in the run. */
+    /// The position of the event in the run.
     final long index;
 
-    /**
-     * The sending of a message that has arrived, or the step with which the trouble of a connection began; otherwise
-     * this step.
-     */
+    /// The sending of a message that has arrived, or the step with which the trouble of a connection began; otherwise
+    /// this step.
     Step origin = this;
 
-    /**
-     * The event that ended this step: the loss of a message, the restart after a crash, or the end of another fault.
-     */
+    /// The event that ended this step: the loss of a message, the restart after a crash, or the end of another fault.
     Optional<TraceEvent> end = Optional.empty();
 
     boolean isLate;
     boolean isDuplicate;
 
-    /** How many equal messages followed on the same link, with the same fate. */
+    /// How many equal messages followed on the same link, with the same fate.
     int repetitions;
 
     boolean isRepetition;
 
-    /** How many of the repetitions followed before the next fault began or ended. */
+    /// How many of the repetitions followed before the next fault began or ended.
     int repetitionsInPhase;
 
-    /** How often a fault had begun or ended before this message. Messages of different phases never share a row. */
+    /// How often a fault had begun or ended before this message. Messages of different phases never share a row.
     int phase;
 
-    /** Whether this message is only the first part of a write that TCP has split. */
+    /// Whether this message is only the first part of a write that TCP has split.
     boolean isFirstPart;
 
-    /** The second part, if this message is a whole write that TCP has split. */
+    /// The second part, if this message is a whole write that TCP has split.
     Optional<Payload> rest = Optional.empty();
 
     Step(TraceEvent event, long index) {
@@ -60,7 +54,7 @@ final class Step {
         this.index = index;
     }
 
-    /** This step of the second part of a write, with the whole write as its message. */
+    /// This step of the second part of a write, with the whole write as its message.
     Step asRestOf(Payload write) {
         Step whole = new Step(
                 new TraceEvent()
@@ -98,7 +92,7 @@ final class Step {
         return IN_ORDER.compare(this, other) < 0;
     }
 
-    /** Whether both steps happen at the same node and instant. */
+    /// Whether both steps happen at the same node and instant.
     boolean coincidesWith(Step other) {
         return atNanos() == other.atNanos() && node().equals(other.node());
     }
@@ -111,12 +105,12 @@ final class Step {
         return is(Kind.SEND) && end.isPresent();
     }
 
-    /** Whether this is a message that did not simply arrive once and in the usual time. */
+    /// Whether this is a message that did not simply arrive once and in the usual time.
     boolean isDisturbed() {
         return isLost() || isLate || isDuplicate;
     }
 
-    /** Whether a node reacts to this step. */
+    /// Whether a node reacts to this step.
     boolean isInput() {
         return is(Kind.DELIVER)
                 || is(Kind.TIMER)
@@ -137,7 +131,7 @@ final class Step {
         return MessageTypes.nameOf(subject());
     }
 
-    /** A key that is equal for messages of one type on one link, if all or none of them have arrived. */
+    /// A key that is equal for messages of one type on one link, if all or none of them have arrived.
     List<Object> channel() {
         return List.of(sender(), receiver(), type(), event.kind());
     }

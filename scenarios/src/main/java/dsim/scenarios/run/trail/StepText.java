@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Puts the steps of a trail into words. */
+/// Puts the steps of a trail into words.
 final class StepText {
 
     private static final int CONTENT_MIN = 30;
@@ -60,9 +60,7 @@ final class StepText {
         run.scenario().algorithms().forEach(algorithm -> narrate(algorithm, recorded));
     }
 
-    /**
-     * Lets an algorithm describe its own observations. Its narrator may keep state, so it reads the other events too.
-     */
+    /// Lets an algorithm describe its own observations. Its narrator may keep state, so it reads the other events too.
     private void narrate(AlgorithmDefinition<?, ?, ?> algorithm, List<Step> recorded) {
         Set<Address> nodes = run.scenario().groupsThatRun(algorithm).stream()
                 .flatMap(group -> group.addresses().stream())
@@ -85,20 +83,16 @@ final class StepText {
         }
     }
 
-    /**
-     * Whether a step is an observation that the algorithm's narrator does not tell, and that the failed check does not
-     * object to.
-     */
+    /// Whether a step is an observation that the algorithm's narrator does not tell, and that the failed check does not
+    /// object to.
     boolean isInternal(Step step) {
         boolean isObjectedTo =
                 complaint.quoted.contains(step) || (!complaint.isOmission && complaint.facts.contains(step));
         return passedOver.contains(step) && predicate(step).isEmpty() && !isObjectedTo;
     }
 
-    /**
-     * Whether a step can join a row: a crash that is like the others, or an equal message at that time, from or to the
-     * same node.
-     */
+    /// Whether a step can join a row: a crash that is like the others, or an equal message at that time, from or to the
+    /// same node.
     boolean fitsInto(List<Step> row, Step next) {
         Step first = row.getFirst();
         if (first.is(Kind.CRASH) && next.is(Kind.CRASH)) {
@@ -118,7 +112,7 @@ final class StepText {
                                         && !step.sender().equals(next.sender())));
     }
 
-    /** Describes one step, or several messages that share a row, in about a given number of characters. */
+    /// Describes one step, or several messages that share a row, in about a given number of characters.
     String of(List<Step> row, int length) {
         Step first = row.getFirst();
         if (first.is(Kind.CRASH)) {
@@ -152,12 +146,12 @@ final class StepText {
         return row.stream().map(node).map(Address::host).distinct().collect(Collectors.joining(", "));
     }
 
-    /** If something did not happen, it matters which messages the nodes keep repeating. */
+    /// If something did not happen, it matters which messages the nodes keep repeating.
     private boolean countsRepetitions(Step message) {
         return complaint.isOmission && values.isEmpty() && message.repetitionsInPhase > 1;
     }
 
-    /** Whether a step is a printed line that only repeats a message of its node. */
+    /// Whether a step is a printed line that only repeats a message of its node.
     boolean isEcho(Step step, Step shown) {
         return step.subject() instanceof ProgramObservation.Output
                 && !complaint.facts.contains(step)
@@ -166,7 +160,7 @@ final class StepText {
                 && Words.areAllIn(texts.of(step), texts.of(shown));
     }
 
-    /** Whether two messages belong to the same series of repetitions, for which one row is enough. */
+    /// Whether two messages belong to the same series of repetitions, for which one row is enough.
     boolean areOneSeries(Step one, Step other) {
         return countsRepetitions(one)
                 && countsRepetitions(other)
@@ -206,9 +200,7 @@ final class StepText {
         return notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")";
     }
 
-    /**
-     * Whether the receiver of a lost message crashed only after the sending, so that the crash stands in a later row.
-     */
+    /// Whether the receiver of a lost message crashed only after the sending, so that the crash stands in a later row.
     private boolean crashesUnderWay(Step lost) {
         long lossNanos = lost.end.orElseThrow().timeNanos();
         return crashes.stream()
@@ -262,7 +254,7 @@ final class StepText {
                 + Ascii.toLowerCase(step.event.reason()).replace('_', ' ') + ")";
     }
 
-    /** The words after the name of the node, for the observations that dsim itself defines. */
+    /// The words after the name of the node, for the observations that dsim itself defines.
     private Optional<String> predicate(Step step) {
         Object subject = step.subject();
         if (subject instanceof Property.Event event) {

@@ -26,25 +26,25 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The steps of a run up to its failure, and what each node had just received when it took one. */
+/// The steps of a run up to its failure, and what each node had just received when it took one.
 final class StepsToFailure {
 
-    /** A message is late if it takes this many times as long as the median message, and some milliseconds more. */
+    /// A message is late if it takes this many times as long as the median message, and some milliseconds more.
     private static final int LATE_FACTOR = 3;
 
     private static final long LATE_MARGIN_NANOS = 5_000_000;
 
-    /** A program may take this long to react to a message, because its threads take turns. */
+    /// A program may take this long to react to a message, because its threads take turns.
     private static final long REACTION_NANOS = 2_000_000;
 
     private static final int INPUTS_MAX = 4;
 
-    /** All steps, oldest first. */
+    /// All steps, oldest first.
     final ImmutableList<Step> all;
 
     final ImmutableList<Step> messages;
 
-    /** The nodes that run programs. */
+    /// The nodes that run programs.
     final ImmutableSet<Address> programs;
 
     private final ImmutableListMultimap<Address, Step> byNode;
@@ -68,7 +68,7 @@ final class StepsToFailure {
         markLateMessages(failureNanos);
     }
 
-    /** Joins the events of each message, attempt to connect, crash and pause into one step. */
+    /// Joins the events of each message, attempt to connect, crash and pause into one step.
     private static ImmutableList<Step> joined(List<Step> recorded) {
         Set<Step> steps = new LinkedHashSet<>();
         Map<Long, Step> sendings = new HashMap<>();
@@ -123,11 +123,9 @@ final class StepsToFailure {
         }
     }
 
-    /**
-     * Counts how often each message is repeated.
-     *
-     * @param faultNanos the times at which faults began or ended
-     */
+    /// Counts how often each message is repeated.
+    ///
+    /// @param faultNanos the times at which faults began or ended
     void countRepetitions(ImmutableSortedSet<Long> faultNanos) {
         Map<List<Object>, Step> next = new HashMap<>();
         for (Step message : messages.reversed()) {
@@ -141,7 +139,7 @@ final class StepsToFailure {
         }
     }
 
-    /** The step of an event that a check has kept. */
+    /// The step of an event that a check has kept.
     Step of(TraceEvent event) {
         boolean isSending = event.kind() == Kind.SEND;
         return (isSending ? sentBy(event.node()) : at(event.node()))
@@ -153,28 +151,28 @@ final class StepsToFailure {
                         .orElseGet(() -> new Step(event, event.index()));
     }
 
-    /** The steps of a node and the messages to it, oldest first. */
+    /// The steps of a node and the messages to it, oldest first.
     ImmutableList<Step> at(Address node) {
         return byNode.get(node);
     }
 
-    /** The messages of a node, in the order in which it sent them. */
+    /// The messages of a node, in the order in which it sent them.
     ImmutableList<Step> sentBy(Address node) {
         return bySender.get(node);
     }
 
-    /** The steps of a node and the messages to it before a given step, latest first. */
+    /// The steps of a node and the messages to it before a given step, latest first.
     Stream<Step> before(Address node, Step limit) {
         int found = Collections.binarySearch(at(node), limit, Step.IN_ORDER);
         return at(node).subList(0, found < 0 ? -found - 1 : found).reversed().stream();
     }
 
-    /** How many messages have the type of a given message. Heartbeats have high numbers. */
+    /// How many messages have the type of a given message. Heartbeats have high numbers.
     int frequency(Step message) {
         return types.count(message.type());
     }
 
-    /** The message or timer to which a node reacted with a step; empty if a program took the step on its own. */
+    /// The message or timer to which a node reacted with a step; empty if a program took the step on its own.
     Optional<Step> trigger(Step step) {
         return before(step.node(), step)
                 .filter(Step::isInput)
@@ -183,9 +181,7 @@ final class StepsToFailure {
                         || interruption(input).isPresent());
     }
 
-    /**
-     * The request to which a message is the answer; empty if its sender did not react to a message from its receiver.
-     */
+    /// The request to which a message is the answer; empty if its sender did not react to a message from its receiver.
     Optional<Step> request(Step answer) {
         return trigger(answer.origin)
                 .filter(input -> answer.isMessage()
@@ -193,10 +189,8 @@ final class StepsToFailure {
                         && input.sender().equals(answer.receiver()));
     }
 
-    /**
-     * The last thread switch at the node and instant of a step, after that step. It may have held up the program's
-     * reaction.
-     */
+    /// The last thread switch at the node and instant of a step, after that step. It may have held up the program's
+    /// reaction.
     Optional<Step> interruption(Step step) {
         return at(step.node()).reversed().stream()
                 .filter(each -> each.subject() instanceof ProgramObservation.Preempted
@@ -205,11 +199,9 @@ final class StepsToFailure {
                 .findFirst();
     }
 
-    /**
-     * What a node had just received when it took a step, latest first. Beside the last input, these are the messages
-     * that arrived at the same instant, and the other answers of a quorum: messages of the same type since the node
-     * last wrote to their senders.
-     */
+    /// What a node had just received when it took a step, latest first. Beside the last input, these are the messages
+    /// that arrived at the same instant, and the other answers of a quorum: messages of the same type since the node
+    /// last wrote to their senders.
     List<Step> inputs(Step step) {
         List<Step> earlier = before(step.node(), step)
                 .filter(each -> each.isInput() && !each.is(Kind.TIMER))
@@ -232,17 +224,15 @@ final class StepsToFailure {
                 .toList();
     }
 
-    /** The first step for each key. */
+    /// The first step for each key.
     static Stream<Step> firstOfEach(Stream<Step> steps, Function<Step, ?> key) {
         Map<Object, Step> first = new LinkedHashMap<>();
         steps.forEachOrdered(step -> first.putIfAbsent(key.apply(step), step));
         return first.values().stream();
     }
 
-    /**
-     * The input that caused a message, and the message that caused this input. A longer chain would only lead into
-     * heartbeats.
-     */
+    /// The input that caused a message, and the message that caused this input. A longer chain would only lead into
+    /// heartbeats.
     Stream<Step> causes(Step message) {
         Optional<Step> cause = Optional.of(message).filter(Step::isMessage).flatMap(each -> trigger(each.origin));
         return Stream.concat(

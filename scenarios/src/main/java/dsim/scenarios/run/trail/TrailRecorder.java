@@ -1,6 +1,5 @@
 package dsim.scenarios.run.trail;
 
-import dsim.trace.Snapshot;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
@@ -9,6 +8,7 @@ import dsim.check.Verdict;
 import dsim.scenarios.model.Scenario;
 import dsim.sim.socket.ConnectionSink;
 import dsim.trace.Payload;
+import dsim.trace.Snapshot;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
@@ -20,12 +20,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Keeps the events that a {@link Trail} may need. Of a long run, it keeps the latest events before the first failure.
- *
- * <p>Keeping every message slows a run of actors down by about a quarter. So the recorder gives up on the messages of a
- * very long run of actors. If such a run fails, the caller may repeat it with the recorder {@link #until}.
- */
+/// Keeps the events that a [Trail] may need. Of a long run, it keeps the latest events before the first failure.
+///
+/// Keeping every message slows a run of actors down by about a quarter. So the recorder gives up on the messages of a
+/// very long run of actors. If such a run fails, the caller may repeat it with the recorder [#until].
 public final class TrailRecorder implements ConnectionSink {
 
     private static final int EVENTS_BETWEEN_POLLS = 1024;
@@ -39,7 +37,7 @@ public final class TrailRecorder implements ConnectionSink {
     private final BooleanSupplier hasFailed;
     private final List<TraceEvent> operations = new ArrayList<>();
 
-    /** Messages and timers are kept apart from the changes of state, which they would soon push out. */
+    /// Messages and timers are kept apart from the changes of state, which they would soon push out.
     private final EventRing traffic = new EventRing();
 
     private final EventRing changes = new EventRing();
@@ -51,24 +49,22 @@ public final class TrailRecorder implements ConnectionSink {
     private long eventsMax;
     private long untilNanos = Long.MAX_VALUE;
 
-    /** The time of the first event that was left out, because a check had failed before. */
+    /// The time of the first event that was left out, because a check had failed before.
     private long leftOutNanos = Long.MAX_VALUE;
 
     private long lastIndex;
     private long count;
 
-    /** A listener of a run that also gets the events of its repetition, for example to show the progress. */
+    /// A listener of a run that also gets the events of its repetition, for example to show the progress.
     public interface Follower extends TraceSink {
 
-        /** Announces that the run begins again. */
+        /// Announces that the run begins again.
         default void onRepetition() {}
     }
 
-    /**
-     * Creates the recorder of a run.
-     *
-     * @param hasFailed whether a check of the run has failed already
-     */
+    /// Creates the recorder of a run.
+    ///
+    /// @param hasFailed whether a check of the run has failed already
     public TrailRecorder(Scenario scenario, BooleanSupplier hasFailed) {
         this.checksHistory = scenario.claims().stream()
                 .anyMatch(claim -> claim.isOfSafety() && claim.judgedCheck().isEmpty());
@@ -76,7 +72,7 @@ public final class TrailRecorder implements ConnectionSink {
         this.eventsMax = scenario.hasPrograms() ? Long.MAX_VALUE : EVENTS_OF_ACTORS_MAX;
     }
 
-    /** Creates a recorder that never gives up, for a run whose time of failure is known. */
+    /// Creates a recorder that never gives up, for a run whose time of failure is known.
     public static TrailRecorder until(Scenario scenario, long failureNanos) {
         TrailRecorder recorder = new TrailRecorder(scenario, () -> false);
         recorder.eventsMax = Long.MAX_VALUE;
@@ -84,7 +80,7 @@ public final class TrailRecorder implements ConnectionSink {
         return recorder;
     }
 
-    /** Whether the messages before a given time were kept. */
+    /// Whether the messages before a given time were kept.
     public boolean hasMessagesBefore(long nanos) {
         return !hasGivenUp
                 && nanos <= leftOutNanos
@@ -95,10 +91,8 @@ public final class TrailRecorder implements ConnectionSink {
                                 .isPresent());
     }
 
-    /**
-     * Sets the functions that restore a program's message, since an event may contain only a shortened text or a part
-     * of a write.
-     */
+    /// Sets the functions that restore a program's message, since an event may contain only a shortened text or a part
+    /// of a write.
     public void readWith(Function<Payload, String> wholeText, Function<Payload, List<Payload>> writesEndingIn) {
         reader = wholeText;
         writes = writesEndingIn;
@@ -170,10 +164,8 @@ public final class TrailRecorder implements ConnectionSink {
         return false;
     }
 
-    /**
-     * A step for each kept event, oldest first. The parts of a split write are joined, unless a part has caused the
-     * failure.
-     */
+    /// A step for each kept event, oldest first. The parts of a split write are joined, unless a part has caused the
+    /// failure.
     List<Step> steps(Verdict failure) {
         return new SplitWrites(writes, failure)
                 .joined(Stream.concat(changes.steps(), traffic.steps())

@@ -10,13 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Proposes the messages that carried a quoted value. */
+/// Proposes the messages that carried a quoted value.
 record ValueRules(Ranking ranking, StepsToFailure steps, Complaint complaint, MessageText texts, List<String> values) {
 
-    /**
-     * Proposes the messages that carried a value, the first of each type on each link, and what made a node send the
-     * very first.
-     */
+    /// Proposes the messages that carried a value, the first of each type on each link, and what made a node send the
+    /// very first.
     void follow(String value) {
         List<Step> carriers = StepsToFailure.firstOfEach(
                         steps.messages.stream().filter(message -> Words.contains(texts.of(message), value)),
@@ -52,10 +50,8 @@ record ValueRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Me
                         steps.inputs(first).stream().filter(Step::isMessage)));
     }
 
-    /**
-     * At the node where a value has stopped spreading, proposes what overtook the value, and the next messages of its
-     * type.
-     */
+    /// At the node where a value has stopped spreading, proposes what overtook the value, and the next messages of its
+    /// type.
     private void showDeadEnd(Step last) {
         Predicate<Step> isNext = step -> step.isMessage()
                 && last.isBefore(step)
@@ -73,7 +69,7 @@ record ValueRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Me
                 LIKELY + NEXT, steps.sentBy(last.node()).stream().filter(isNext).limit(2));
     }
 
-    /** The time from a message to the next fact that its sender or receiver reports, and whose value it carries. */
+    /// The time from a message to the next fact that its sender or receiver reports, and whose value it carries.
     private long nanosToNextFact(Step message) {
         return complaint.facts.stream()
                 .filter(fact ->

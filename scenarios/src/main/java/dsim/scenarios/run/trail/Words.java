@@ -5,7 +5,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import java.util.List;
 
-/** Finds names, numbers and values in the texts of messages and observations. */
+/// Finds names, numbers and values in the texts of messages and observations.
 final class Words {
 
     private static final Splitter SPLITTER = Splitter.on(
@@ -28,10 +28,7 @@ final class Words {
         return DIGIT.matchesAnyOf(word);
     }
 
-    /**
-     * Whether a line uses only the words of a message, perhaps in another case or with an ending, as in
-     * {@code Registered}.
-     */
+    /// Whether a line uses only the words of a message, perhaps in another case or with an ending, as in `Registered`.
     static boolean areAllIn(String line, String message) {
         List<String> known = of(Ascii.toLowerCase(message));
         return of(Ascii.toLowerCase(line)).stream()
@@ -39,7 +36,7 @@ final class Words {
                         known.stream().anyMatch(stem -> hasDigit(word) ? word.equals(stem) : word.startsWith(stem)));
     }
 
-    /** Whether a text contains a value as a whole word, so that {@code v1} is not found in {@code v14}. */
+    /// Whether a text contains a value as a whole word, so that `v1` is not found in `v14`.
     static boolean contains(String text, String value) {
         for (int at = text.indexOf(value); at >= 0 && at < text.length(); at = text.indexOf(value, at + 1)) {
             if (!continuesWord(text, at - 1, -1) && !continuesWord(text, at + value.length(), 1)) {

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jgrapht.alg.drawing.model.Point2D;
 
-/** Draws the {@link NodeStyles} of a scene into an animation. */
+/// Draws the [NodeStyles] of a scene into an animation.
 final class AnimatedStyles {
 
     private static final int ROWS_MAX = 12;
@@ -25,7 +25,7 @@ final class AnimatedStyles {
     private static final double MARK_RADIUS = 5;
     private static final String WRONG = "#e5372b";
 
-    /** Draws one part of a look. */
+    /// Draws one part of a look.
     private interface Part {
         String of(int position, Look look, long nanos);
     }
@@ -35,7 +35,7 @@ final class AnimatedStyles {
     private final UnaryOperator<Point2D> toImage;
     private final double radius;
 
-    /** The nodes that have a row of cells. */
+    /// The nodes that have a row of cells.
     private final List<Integer> rows;
 
     AnimatedStyles(Scene scene, LoopingSvg svg, UnaryOperator<Point2D> toImage, double radius) {
@@ -71,7 +71,7 @@ final class AnimatedStyles {
         }
     }
 
-    /** The pointers and paths, which lie below the nodes. */
+    /// The pointers and paths, which lie below the nodes.
     void arrows() {
         each((position, look, nanos) -> {
             StringBuilder arrows = new StringBuilder();
@@ -85,7 +85,7 @@ final class AnimatedStyles {
         });
     }
 
-    /** A label stands before the middle of its arrow, so that the labels of opposite arrows do not meet. */
+    /// A label stands before the middle of its arrow, so that the labels of opposite arrows do not meet.
     private String pathLabels(Look look, long nanos) {
         List<String> words = look.state().pathLabels();
         StringBuilder labels = new StringBuilder();
@@ -97,7 +97,7 @@ final class AnimatedStyles {
         return labels.toString();
     }
 
-    /** The colours and shares of the nodes, and the marks. */
+    /// The colours and shares of the nodes, and the marks.
     void fills() {
         each((position, look, nanos) -> {
             Point2D at = place(position, nanos);
@@ -125,11 +125,9 @@ final class AnimatedStyles {
                 + Numbers.fixed(level, 1) + "Z' style='" + style + "'/>";
     }
 
-    /**
-     * The labels: outside of a ring, and else below their nodes.
-     *
-     * @param areNodesNamed otherwise the nodes are too many, and only marks have labels
-     */
+    /// The labels: outside of a ring, and else below their nodes.
+    ///
+    /// @param areNodesNamed otherwise the nodes are too many, and only marks have labels
     void labels(boolean areNodesNamed) {
         each((position, look, nanos) -> {
             boolean isMark = look.place().isPresent();
@@ -152,12 +150,12 @@ final class AnimatedStyles {
         });
     }
 
-    /** The height of the rows of cells with their title. */
+    /// The height of the rows of cells with their title.
     int rowsHeight() {
         return rows.isEmpty() ? 0 : (rows.size() + 1) * ROW_HEIGHT + 8;
     }
 
-    /** The rows of cells. All show the same columns: those that end with the longest row. */
+    /// The rows of cells. All show the same columns: those that end with the longest row.
     void rows(int top) {
         List<Long> times = new ArrayList<>();
         rows.forEach(node -> scene.looks.steps.get(node).forEach(step -> times.add(step.atNanos())));
@@ -216,7 +214,7 @@ final class AnimatedStyles {
                         words);
     }
 
-    /** The look at a time; before the first one, that one. */
+    /// The look at a time; before the first one, that one.
     private Look lookAt(int position, long nanos) {
         List<Step> steps = scene.looks.steps.get(position);
         int latest = 0;
@@ -233,7 +231,7 @@ final class AnimatedStyles {
                         : lookAt(position, nanos).place().orElseThrow());
     }
 
-    /** A path between nodes on a ring is bent, to keep clear of those that it passes. */
+    /// A path between nodes on a ring is bent, to keep clear of those that it passes.
     private String arrow(int from, int to, long nanos, String colour, boolean isPath) {
         Point2D start = place(from, nanos);
         Point2D end = place(to, nanos);

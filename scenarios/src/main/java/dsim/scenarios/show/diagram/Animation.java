@@ -23,10 +23,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jgrapht.alg.drawing.model.Point2D;
 
-/**
- * Writes a stretch of a run as an SVG image that plays in a loop. It needs no script: each part says when it is
- * visible.
- */
+/// Writes a stretch of a run as an SVG image that plays in a loop. It needs no script: each part says when it is
+/// visible.
 public final class Animation {
 
     private static final int MESSAGES_MAX = 3000;
@@ -60,12 +58,10 @@ public final class Animation {
         return nodes <= 3 * NAMED_MAX ? 9 : 4;
     }
 
-    /**
-     * The image.
-     *
-     * @param recorded the events from the beginning of the run, since they decide which nodes are down in the stretch
-     * @throws IllegalArgumentException if the stretch has too many messages
-     */
+    /// The image.
+    ///
+    /// @param recorded the events from the beginning of the run, since they decide which nodes are down in the stretch
+    /// @throws IllegalArgumentException if the stretch has too many messages
     public static String of(SpaceTimeRecorder recorded, RunResult result, Range<Long> stretch) {
         return new Animation(recorded, result, stretch).image();
     }
@@ -121,7 +117,7 @@ public final class Animation {
         ends.forEach(this::message);
     }
 
-    /** A lost message ends half-way, with a cross. */
+    /// A lost message ends half-way, with a cross.
     private void message(RecordedEvent end) {
         RecordedEvent sent = end.cause;
         int from = scene.position(sent.node);
@@ -197,7 +193,7 @@ public final class Animation {
         }
     }
 
-    /** The latest event that matters, and the time at the latest change of pace. */
+    /// The latest event that matters, and the time at the latest change of pace.
     private void captions() {
         NavigableMap<Long, String> times = new TreeMap<>();
         times.put(svg.fromNanos, RunText.time(svg.fromNanos));
@@ -229,7 +225,7 @@ public final class Animation {
         return toImage(scene.layout.place(node));
     }
 
-    /** A ring stays round, and other layouts are stretched a little. */
+    /// A ring stays round, and other layouts are stretched a little.
     private Point2D toImage(Point2D place) {
         double room = (WIDTH - 210) / scene.layout.width();
         double high = Math.min(HEIGHT - 120, scene.layout.hasRing() ? room : 1.4 * room);

@@ -27,29 +27,27 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Records how the algorithms of a run want its nodes to look, and when that changes. */
+/// Records how the algorithms of a run want its nodes to look, and when that changes.
 final class AppearanceRecorder {
 
     static final int CHANGES_MAX = 100_000;
 
-    /** The most cells in a row. A longer row keeps its last cells. */
+    /// The most cells in a row. A longer row keeps its last cells.
     static final int CELLS_MAX = 40;
 
     private static final int LABEL_MAX = 50;
     private static final int TEXT_MAX = 200;
 
-    /** The length up to which the news of one instant are joined. */
+    /// The length up to which the news of one instant are joined.
     private static final int NEWS_MAX = 75;
 
     private static final String MORE = "; …";
 
-    /**
-     * An {@link Appearance} in which nodes have their names, and texts are safe to show.
-     *
-     * @param percent the share that is filled
-     * @param pointer empty if there is none
-     * @param identifier the text in the circle; empty for the name
-     */
+    /// An [Appearance] in which nodes have their names, and texts are safe to show.
+    ///
+    /// @param percent the share that is filled
+    /// @param pointer empty if there is none
+    /// @param identifier the text in the circle; empty for the name
     record State(
             String label,
             int percent,
@@ -65,48 +63,46 @@ final class AppearanceRecorder {
             String identifier,
             Optional<Terms.Clock> clock) {
 
-        /** Whether a mark with this state stands among the nodes. Other marks are cards. */
+        /// Whether a mark with this state stands among the nodes. Other marks are cards.
         boolean isPlaced() {
             return turn.isPresent() || !path.isEmpty();
         }
     }
 
-    /**
-     * A row of cells; one without a title does not exist.
-     *
-     * @param skipped the number of cells before those that are kept
-     */
+    /// A row of cells; one without a title does not exist.
+    ///
+    /// @param skipped the number of cells before those that are kept
     record Row(String title, int skipped, ImmutableList<String> cells, int marked) {}
 
-    /** A new state, and the position of the first of the {@link DiagramSteps} that shows it. */
+    /// A new state, and the position of the first of the [DiagramSteps] that shows it.
     record Change(long atNanos, int step, String node, State state) {}
 
-    /** The changes of appearance, oldest first. */
+    /// The changes of appearance, oldest first.
     final List<Change> changes = new ArrayList<>();
 
     final LinkRecorder links = new LinkRecorder();
     final DiagramSteps steps = new DiagramSteps();
 
-    /** Includes the sketches for which the steps have no room, since their instants still matter. */
+    /// Includes the sketches for which the steps have no room, since their instants still matter.
     final Set<Long> timesOfSketches = new HashSet<>();
 
-    /** The sentences of each instant. */
+    /// The sentences of each instant.
     final NavigableMap<Long, String> news = new TreeMap<>();
 
-    /** The names of other programs, by their addresses. */
+    /// The names of other programs, by their addresses.
     final Map<String, String> names = new HashMap<>();
 
-    /** When the recording ended, if there were too many changes. */
+    /// When the recording ended, if there were too many changes.
     OptionalLong endNanos = OptionalLong.empty();
 
     private final List<Function<TraceEvent, Map<Address, Appearance>>> sources = new ArrayList<>();
     private final Set<String> ownNodes = new HashSet<>();
     private Terms terms = Terms.USUAL;
 
-    /** The position in {@link #changes} of the latest one of each node. */
+    /// The position in [#changes] of the latest one of each node.
     private final Map<String, Integer> latest = new HashMap<>();
 
-    /** Asks the algorithms of a scenario from now on, unless it has far more nodes than are drawn. */
+    /// Asks the algorithms of a scenario from now on, unless it has far more nodes than are drawn.
     void listenTo(Scenario scenario) {
         if (scenario.groups().stream().mapToLong(Group::size).sum() > 2 * Scene.NODES_MAX) {
             return;
@@ -118,12 +114,12 @@ final class AppearanceRecorder {
         }
     }
 
-    /** Takes the identifiers and clocks of the nodes from terms that read each event before this recorder does. */
+    /// Takes the identifiers and clocks of the nodes from terms that read each event before this recorder does.
     void follow(Terms ofLab) {
         terms = ofLab;
     }
 
-    /** No longer asks the algorithms, whose pictures assume that they see every node. */
+    /// No longer asks the algorithms, whose pictures assume that they see every node.
     void stopListening() {
         sources.clear();
     }
@@ -132,12 +128,10 @@ final class AppearanceRecorder {
         sources.add(algorithm.appearances(scenario.deployment(algorithm)));
     }
 
-    /**
-     * Records how an event changes the picture.
-     *
-     * @param sentence the narration of the event, which makes it a step; may be empty
-     * @param recorded the event in the diagram
-     */
+    /// Records how an event changes the picture.
+    ///
+    /// @param sentence the narration of the event, which makes it a step; may be empty
+    /// @param recorded the event in the diagram
     void on(TraceEvent event, String sentence, Optional<RecordedEvent> recorded) {
         List<Map.Entry<Address, Appearance>> changed = endNanos.isPresent() ? List.of() : changesOf(event);
         recordStages(event, changed, sentence.isEmpty() ? recorded : Optional.empty());
@@ -157,7 +151,7 @@ final class AppearanceRecorder {
         }
     }
 
-    /** Asks the algorithms how the next event changes the picture, and records nothing. */
+    /// Asks the algorithms how the next event changes the picture, and records nothing.
     List<Map.Entry<Address, Appearance>> changesOf(TraceEvent event) {
         List<Map.Entry<Address, Appearance>> changed = new ArrayList<>();
         if (event.kind() == TraceEvent.Kind.CRASH && latest.containsKey(nameOf(event.node()))) {
@@ -169,7 +163,7 @@ final class AppearanceRecorder {
         return changed;
     }
 
-    /** If the narration is silent about an event, the last stage is the event's step, and shows its message. */
+    /// If the narration is silent about an event, the last stage is the event's step, and shows its message.
     private void recordStages(
             TraceEvent event, List<Map.Entry<Address, Appearance>> changed, Optional<RecordedEvent> untold) {
         for (int number = 0; !changed.isEmpty() && !steps.isFull(); number++) {
@@ -255,10 +249,8 @@ final class AppearanceRecorder {
                 terms.clockOf(node));
     }
 
-    /**
-     * The name of a node, as the diagram shows it. In events, another program has its whole address as its host; inside
-     * of messages it has not.
-     */
+    /// The name of a node, as the diagram shows it. In events, another program has its whole address as its host;
+    /// inside of messages it has not.
     String nameOf(Address node) {
         String host = node.host();
         return ownNodes.contains(host) || node.port() == 0 || host.endsWith(":" + node.port()) ? host : node.name();

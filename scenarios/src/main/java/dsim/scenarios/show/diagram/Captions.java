@@ -9,21 +9,19 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The captions below the picture of a run, by their time in nanoseconds. */
+/// The captions below the picture of a run, by their time in nanoseconds.
 final class Captions {
 
     private static final int LISTED_MAX = 100;
 
-    /** The faults with their ends, the lasting changes of roles, and the failed checks. */
+    /// The faults with their ends, the lasting changes of roles, and the failed checks.
     final NavigableMap<Long, String> story;
 
-    /** The story and the news of the algorithms. */
+    /// The story and the news of the algorithms.
     final NavigableMap<Long, String> important;
 
-    /**
-     * All captions, including the short changes of roles, so that no caption names a holder that the picture no longer
-     * has.
-     */
+    /// All captions, including the short changes of roles, so that no caption names a holder that the picture no longer
+    /// has.
     final NavigableMap<Long, String> all;
 
     Captions(SpaceTimeRecorder recorded, RunResult result, List<Cut> cuts) {
@@ -50,7 +48,7 @@ final class Captions {
         roles.forEach(all::putIfAbsent);
     }
 
-    /** The restarts, and the ends of pauses. */
+    /// The restarts, and the ends of pauses.
     private static Map<Long, String> returns(SpaceTimeRecorder recorded) {
         Map<Long, String> returns = new HashMap<>();
         Map<Integer, Kind> outages = new HashMap<>();
@@ -67,7 +65,7 @@ final class Captions {
         return returns;
     }
 
-    /** The captions in the list beside the picture. The player also slows down for them. */
+    /// The captions in the list beside the picture. The player also slows down for them.
     NavigableMap<Long, String> listed() {
         return important.size() <= LISTED_MAX ? important : story;
     }

@@ -7,14 +7,12 @@ import dsim.scenarios.run.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A time in which parts of the network cannot reach each other.
- *
- * @param isPartition whether the parts are blocks of a partition, or else the two ends of links that are cut
- */
+/// A time in which parts of the network cannot reach each other.
+///
+/// @param isPartition whether the parts are blocks of a partition, or else the two ends of links that are cut
 record Cut(long fromNanos, long toNanos, boolean isPartition, List<List<Address>> parts) {
 
-    /** The cuts and partitions of a run. */
+    /// The cuts and partitions of a run.
     static List<Cut> of(RunResult result) {
         List<Cut> cuts = new ArrayList<>();
         for (FaultPeriod fault : FaultPeriod.in(result.ledger())) {

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Remembers what the types of a run's messages declare about their display. */
+/// Remembers what the types of a run's messages declare about their display.
 final class DeclaredTypes {
 
     private final Map<String, Object> firstMessages = new HashMap<>();
@@ -17,7 +17,7 @@ final class DeclaredTypes {
         firstMessages.putIfAbsent(type, MessageTypes.contentOf(message));
     }
 
-    /** A type that the trail of a failure shows is never routine. */
+    /// A type that the trail of a failure shows is never routine.
     boolean isRoutine(String type, List<Trail.Row> trail) {
         return firstMessages.get(type) instanceof Routine
                 && trail.stream()

@@ -11,20 +11,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The steps through which a reader clicks: the sentences of the narration, and the stages that lead up to them. */
+/// The steps through which a reader clicks: the sentences of the narration, and the stages that lead up to them.
 final class DiagramSteps {
 
-    /** After these steps, the player goes on from chapter to chapter. */
+    /// After these steps, the player goes on from chapter to chapter.
     static final int MOST = 2000;
 
-    /** A step with the event that it describes, if the diagram has that event. */
+    /// A step with the event that it describes, if the diagram has that event.
     private record Step(
             long atNanos, Address node, String text, Optional<RecordedEvent> event, Optional<Sketch> sketch) {}
 
     private final List<Step> all = new ArrayList<>();
     private int current;
 
-    /** Adds a step. Changes of the picture belong to this step until time passes or another node acts. */
+    /// Adds a step. Changes of the picture belong to this step until time passes or another node acts.
     void add(TraceEvent event, String text, Optional<RecordedEvent> recorded, Optional<Sketch> sketch) {
         current = all.size();
         if (all.size() < MOST) {
@@ -32,7 +32,7 @@ final class DiagramSteps {
         }
     }
 
-    /** The position of the first step that shows the effects of an event. Call it in the order of the events. */
+    /// The position of the first step that shows the effects of an event. Call it in the order of the events.
     int showing(TraceEvent event) {
         if (current < all.size()
                 && (all.get(current).atNanos() != event.timeNanos()
@@ -50,9 +50,7 @@ final class DiagramSteps {
         return all.stream().map(DiagramSteps::json).toList();
     }
 
-    /**
-     * The time, the event, the text and any sketch of a step. The page already has the sentences about observations.
-     */
+    /// The time, the event, the text and any sketch of a step. The page already has the sentences about observations.
     private static List<Object> json(Step step) {
         Optional<RecordedEvent> event = step.event().filter(each -> each.index >= 0);
         List<Object> json = new ArrayList<>();

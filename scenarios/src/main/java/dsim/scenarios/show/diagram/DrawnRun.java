@@ -10,14 +10,12 @@ import dsim.trace.TraceSink;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A finished run with its space-time diagram.
- *
- * @param report the report with charts and the diagram
- */
+/// A finished run with its space-time diagram.
+///
+/// @param report the report with charts and the diagram
 public record DrawnRun(RunResult result, SpaceTime diagram, RunReport report) {
 
-    /** Runs a scenario in the simulator. */
+    /// Runs a scenario in the simulator.
     public static DrawnRun of(Scenario scenario, TraceSink... listeners) {
         RunTimeline timeline = new RunTimeline();
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);

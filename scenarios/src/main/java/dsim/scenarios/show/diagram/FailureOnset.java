@@ -21,30 +21,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Finds when the condition of a failed check last became false. The checks {@code finally} and {@code eventually} fail
- * only at the end or at a deadline, which may be long afterwards. During the run, this class only stores the events
- * that their conditions read. If a check has failed, it replays these events to a copy of that check's condition. So a
- * passing run evaluates nothing twice.
- */
+/// Finds when the condition of a failed check last became false. The checks `finally` and `eventually` fail only at the
+/// end or at a deadline, which may be long afterwards. During the run, this class only stores the events that their
+/// conditions read. If a check has failed, it replays these events to a copy of that check's condition. So a passing
+/// run evaluates nothing twice.
 final class FailureOnset {
 
-    /**
-     * Evaluating a condition may visit every node. So the number of stored events times the number of nodes is limited.
-     */
+    /// Evaluating a condition may visit every node. So the number of stored events times the number of nodes is
+    /// limited.
     private static final long VISITS_MAX = 2_000_000;
 
-    /** Limits the memory in runs with few nodes. */
+    /// Limits the memory in runs with few nodes.
     private static final long EVENTS_MAX = 100_000;
 
-    /** A copy of a check's condition, with its own aggregates. */
+    /// A copy of a check's condition, with its own aggregates.
     private static final class Course {
         private final Condition condition;
         private final List<TraceSink> sinks;
 
-        /**
-         * When the condition last became false. Until it has been true, each new reason why it is false counts as well.
-         */
+        /// When the condition last became false. Until it has been true, each new reason why it is false counts as
+        /// well.
         private Optional<Long> onsetNanos = Optional.empty();
 
         private int replayed;
@@ -61,7 +57,7 @@ final class FailureOnset {
             sinks = ImmutableList.copyOf(Iterables.concat(shared.all(), ImmutableList.of(condition)));
         }
 
-        /** Replays the events up to a failure, unless an earlier call has done so, and returns the onset. */
+        /// Replays the events up to a failure, unless an earlier call has done so, and returns the onset.
         Optional<Long> onsetBefore(long failureNanos, List<TraceEvent> events) {
             while (replayed < events.size() && events.get(replayed).timeNanos() <= failureNanos) {
                 TraceEvent event = events.get(replayed++);
@@ -90,14 +86,14 @@ final class FailureOnset {
         }
     }
 
-    /** The courses by the position of their check among the claims, which is also the position of its verdict. */
+    /// The courses by the position of their check among the claims, which is also the position of its verdict.
     private final Map<Integer, Course> courses = new HashMap<>();
 
     private final Set<TraceEvent.Kind> kinds = new HashSet<>();
     private final List<TraceEvent> events = new ArrayList<>();
     private long capacity;
 
-    /** Stores the events for the checks of a scenario from now on. */
+    /// Stores the events for the checks of a scenario from now on.
     void listenTo(Scenario written) {
         Scenario scenario = written.withDrawnFaults().withDrawnRequests();
         for (int i = 0; i < scenario.claims().size(); i++) {
@@ -120,10 +116,8 @@ final class FailureOnset {
         }
     }
 
-    /**
-     * When the condition of the run's first failed check last became false. Empty unless that is known, and before the
-     * failure.
-     */
+    /// When the condition of the run's first failed check last became false. Empty unless that is known, and before the
+    /// failure.
     Optional<Long> of(RunResult result) {
         return FailureStory.firstFailure(result)
                 .filter(this::hasAllEventsUpTo)

@@ -18,68 +18,65 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 
-/**
- * Matches the arrivals of a live run with its sends. Afterwards, the events look like simulated ones: all events of a
- * message have the same id and content, and name the sending node.
- *
- * <p>No id travels through the sockets, and over TCP the receiver may see only the caller's temporary port. So an
- * arrival is matched with the oldest equal message that is on its way to the receiver. If there is none, it is matched
- * with the oldest message of its type, because a wire format may round or omit fields.
- *
- * <p>A call ends when the caller closes its connection. From then on, no reply can arrive. Neither can a request that
- * has been answered. So a message that has missed its arrival does not take the arrival of a later call.
- *
- * <p>Known limits: messages of one type that travel to one receiver at the same time may swap their senders, even if
- * one of them comes from another program. And if a server takes a new connection for a request, before the client has
- * sent one, the arrival and the send stay unmatched.
- */
+/// Matches the arrivals of a live run with its sends. Afterwards, the events look like simulated ones: all events of a
+/// message have the same id and content, and name the sending node.
+///
+/// No id travels through the sockets, and over TCP the receiver may see only the caller's temporary port. So an arrival
+/// is matched with the oldest equal message that is on its way to the receiver. If there is none, it is matched with
+/// the oldest message of its type, because a wire format may round or omit fields.
+///
+/// A call ends when the caller closes its connection. From then on, no reply can arrive. Neither can a request that has
+/// been answered. So a message that has missed its arrival does not take the arrival of a later call.
+///
+/// Known limits: messages of one type that travel to one receiver at the same time may swap their senders, even if one
+/// of them comes from another program. And if a server takes a new connection for a request, before the client has sent
+/// one, the arrival and the send stay unmatched.
 public final class LiveMessages {
 
-    /** The limit for each receiver. Some messages never arrive, so the oldest messages are forgotten. */
+    /// The limit for each receiver. Some messages never arrive, so the oldest messages are forgotten.
     private static final int UNDER_WAY_MAX = 10_000;
 
-    /**
-     * A message with the id of its event. The ids of a live run increase.
-     *
-     * @param isReply whether it was sent to an address that no local node listens at, such as a caller's temporary port
-     */
+    /// A message with the id of its event. The ids of a live run increase.
+    ///
+    /// @param isReply whether it was sent to an address that no local node listens at, such as a caller's temporary
+    ///     port
     private record Sent(long id, Address from, Object message, boolean isReply) {}
 
     private record Connection(Address node, Address peer) {}
 
-    /** The messages on their way to each node, oldest first. */
+    /// The messages on their way to each node, oldest first.
     private final Map<Address, Queue<Sent>> underWay = new HashMap<>();
 
-    /** Who has last called a node from an address: a local node, or else the address itself. */
+    /// Who has last called a node from an address: a local node, or else the address itself.
     private final Map<Connection, Address> callers = new HashMap<>();
 
-    /** The first message of each call to a local node, until the caller closes the connection. */
+    /// The first message of each call to a local node, until the caller closes the connection.
     private final Map<Connection, Sent> requests = new HashMap<>();
 
-    /** The open calls whose caller has received something. */
+    /// The open calls whose caller has received something.
     private final Set<Connection> answered = new HashSet<>();
 
-    /** The addresses that a node has called first, so they are no temporary ports. */
+    /// The addresses that a node has called first, so they are no temporary ports.
     private final Set<Address> listeners = new HashSet<>();
 
-    /** The nodes that have sent a reply. */
+    /// The nodes that have sent a reply.
     private final Set<Address> servers = new HashSet<>();
 
-    /** For each node that has been down, the id of the last message that was sent before it started. */
+    /// For each node that has been down, the id of the last message that was sent before it started.
     private final Map<Address, Long> downUntil = new HashMap<>();
 
     private List<Group> groups = List.of();
 
-    /** The network duplicates or drops a message directly after it was sent. */
+    /// The network duplicates or drops a message directly after it was sent.
     private Sent lastSent = new Sent(0, TraceEvent.noNode(), "", false);
 
-    /** Declares the run's scenario, which says whether a node is down before its first start. */
+    /// Declares the run's scenario, which says whether a node is down before its first start.
     LiveMessages among(Scenario scenario) {
         groups = scenario.groups();
         return this;
     }
 
-    /** Returns a listener that passes the matched events of a run on to {@code sink}. */
+    /// Returns a listener that passes the matched events of a run on to `sink`.
     public static TraceSink feeding(Scenario scenario, TraceSink sink) {
         LiveMessages messages = new LiveMessages().among(scenario);
         TraceDispatcher dispatcher = new TraceDispatcher(ImmutableList.of(sink));
@@ -97,7 +94,7 @@ public final class LiveMessages {
         };
     }
 
-    /** Returns the next event with its message's id and content, and with a node in place of its temporary port. */
+    /// Returns the next event with its message's id and content, and with a node in place of its temporary port.
     TraceEvent resolve(TraceEvent event) {
         Connection connection = new Connection(event.node(), event.peer());
         Address peer = callers.getOrDefault(connection, event.peer());
@@ -154,7 +151,7 @@ public final class LiveMessages {
         underWayTo(call.node()).removeIf(sent -> sent.isReply() && sent.from().equals(call.peer()));
     }
 
-    /** Whether the arrival or drop that {@link #resolve} has just returned was matched with a send. */
+    /// Whether the arrival or drop that [#resolve] has just returned was matched with a send.
     boolean hasSend(TraceEvent end) {
         return !end.isRefusedAction() && end.message() <= lastSent.id();
     }
@@ -168,7 +165,7 @@ public final class LiveMessages {
                 .anyMatch(isLate -> isLate);
     }
 
-    /** A peer that is no node of the scenario has its whole address as its host. */
+    /// A peer that is no node of the scenario has its whole address as its host.
     static boolean isNode(Address peer) {
         return !peer.host().contains(":");
     }
@@ -177,11 +174,9 @@ public final class LiveMessages {
         return underWay.computeIfAbsent(receiver, _ -> EvictingQueue.create(UNDER_WAY_MAX));
     }
 
-    /**
-     * Removes the message that has arrived.
-     *
-     * @param lastCaller is preferred as the sender, but another node may have reused its temporary port
-     */
+    /// Removes the message that has arrived.
+    ///
+    /// @param lastCaller is preferred as the sender, but another node may have reused its temporary port
     private Optional<Sent> take(TraceEvent arrival, Address lastCaller) {
         boolean isUnnamed = !isNode(arrival.peer()) && !listeners.contains(arrival.peer());
         // A message from before the receiver's start is lost, unless it was still travelling. So the later, the
@@ -202,10 +197,8 @@ public final class LiveMessages {
         return isEqual || !servers.contains(lastCaller) ? found : exchange(found, arrival.subject(), lastCaller);
     }
 
-    /**
-     * If equal requests have swapped their senders, the reply to one caller seems to be on its way to the other. This
-     * takes that reply if it exists, and leaves {@code guess} in its place.
-     */
+    /// If equal requests have swapped their senders, the reply to one caller seems to be on its way to the other. This
+    /// takes that reply if it exists, and leaves `guess` in its place.
     private Optional<Sent> exchange(Optional<Sent> guess, Object reply, Address server) {
         Optional<Sent> equal = underWay.values().stream()
                 .flatMap(Queue::stream)

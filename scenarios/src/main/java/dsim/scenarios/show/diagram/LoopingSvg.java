@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jgrapht.alg.drawing.model.Point2D;
 
-/** The elements of an SVG image that shows a stretch of a run in a loop. Each element says when it is visible. */
+/// The elements of an SVG image that shows a stretch of a run in a loop. Each element says when it is visible.
 final class LoopingSvg {
 
-    /** The last picture stays this long before the loop begins again. */
+    /// The last picture stays this long before the loop begins again.
     private static final double REST_MILLIS = 2000;
 
     final long fromNanos;
@@ -26,7 +26,7 @@ final class LoopingSvg {
         this.loopMillis = millis(toNanos) + REST_MILLIS;
     }
 
-    /** When an instant is shown. */
+    /// When an instant is shown.
     double millis(long nanos) {
         return pace.millisAt(Math.max(fromNanos, Math.min(toNanos, nanos))) - pace.millisAt(fromNanos);
     }
@@ -35,7 +35,7 @@ final class LoopingSvg {
         svg.append(elements);
     }
 
-    /** Shows elements between two instants of the run. */
+    /// Shows elements between two instants of the run.
     void during(long from, long to, String elements) {
         if (to > Math.max(from, fromNanos) && from <= toNanos && !elements.isEmpty()) {
             visible(millis(from), to >= toNanos ? loopMillis : millis(to), elements);

@@ -18,16 +18,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state of a run at one instant, as the player's panel shows it. It keeps no history, so its memory does not grow
- * with the run.
- */
+/// The state of a run at one instant, as the player's panel shows it. It keeps no history, so its memory does not grow
+/// with the run.
 public final class Moment implements GroupPicture {
 
-    /** A message that was sent or received at a time. */
+    /// A message that was sent or received at a time.
     record Message(long atNanos, Address from, Address to, Object content) {}
 
-    /** The state of one node. */
+    /// The state of one node.
     static final class Node {
         final String name;
         final String group;
@@ -40,7 +38,7 @@ public final class Moment implements GroupPicture {
         @Nullable
         Message lastReceived;
 
-        /** The node's last reports, if it runs a program. */
+        /// The node's last reports, if it runs a program.
         String lastReport = "";
 
         Node(String name, String group) {
@@ -58,19 +56,19 @@ public final class Moment implements GroupPicture {
     private final AppearanceRecorder appearances = new AppearanceRecorder();
     private final LiveMessages liveMessages;
 
-    /** The copies of each message that have neither arrived nor been dropped. */
+    /// The copies of each message that have neither arrived nor been dropped.
     private final ListMultimap<Long, Message> waiting =
             MultimapBuilder.linkedHashKeys().arrayListValues(1).build();
 
-    /** A live run does not see every loss, so its messages count as under way only if they arrive later. */
+    /// A live run does not see every loss, so its messages count as under way only if they arrive later.
     private final List<Message> arrivingLater = new ArrayList<>();
 
-    /** The id of the latest arrival. One write can arrive as several messages with the same id. */
+    /// The id of the latest arrival. One write can arrive as several messages with the same id.
     private long lastArrival;
 
     private long lastEventNanos;
 
-    /** Creates the state after all events up to and including an instant. */
+    /// Creates the state after all events up to and including an instant.
     public Moment(Scenario scenario, boolean isLive, long nanos) {
         this.isLive = isLive;
         this.nanos = nanos;
@@ -144,10 +142,8 @@ public final class Moment implements GroupPicture {
         }
     }
 
-    /**
-     * If only the end of a stream completes a message, the arrival has another id. It then ends the oldest message
-     * between the two nodes.
-     */
+    /// If only the end of a stream completes a message, the arrival has another id. It then ends the oldest message
+    /// between the two nodes.
     private void arrive(TraceEvent event) {
         if (end(event).isEmpty() && !isLive && event.message() != lastArrival) {
             waiting.entries().stream()
@@ -170,7 +166,7 @@ public final class Moment implements GroupPicture {
         return event.kind() == TraceEvent.Kind.DELIVER ? event.node() : event.peer();
     }
 
-    /** Removes the copy that arrives or is dropped. */
+    /// Removes the copy that arrives or is dropped.
     private Optional<Message> end(TraceEvent event) {
         List<Message> copies = waiting.get(event.message());
         return copies.isEmpty() ? Optional.empty() : Optional.of(copies.removeFirst());
@@ -186,12 +182,12 @@ public final class Moment implements GroupPicture {
         return false;
     }
 
-    /** The time of the last event that belongs to this state. */
+    /// The time of the last event that belongs to this state.
     public long lastEventNanos() {
         return lastEventNanos;
     }
 
-    /** The messages between the nodes that were sent and have not arrived, the oldest first. */
+    /// The messages between the nodes that were sent and have not arrived, the oldest first.
     List<Message> underWay() {
         return ImmutableList.sortedCopyOf(
                 Comparator.comparingLong(Message::atNanos), isLive ? arrivingLater : waiting.values());

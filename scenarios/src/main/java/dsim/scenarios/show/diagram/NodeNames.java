@@ -12,19 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The nodes of a diagram. In a live run, another program calls from a new port for each request. Its addresses are one
- * node if the algorithm can name them, and the other callers of a machine share one node.
- */
+/// The nodes of a diagram. In a live run, another program calls from a new port for each request. Its addresses are one
+/// node if the algorithm can name them, and the other callers of a machine share one node.
 final class NodeNames {
 
-    /** The names of all nodes, beginning with the nodes of the scenario. */
+    /// The names of all nodes, beginning with the nodes of the scenario.
     final ImmutableList<String> all;
 
     private final Map<String, String> aliases;
     private final Map<String, Integer> positions = new HashMap<>();
 
-    /** The position in {@link #all} of each recorded node. */
+    /// The position in [#all] of each recorded node.
     private final int[] places;
 
     NodeNames(SpaceTimeRecorder recorded, Scenario scenario) {
@@ -40,7 +38,7 @@ final class NodeNames {
         this.places = recorded.places.stream().mapToInt(this::position).toArray();
     }
 
-    /** A caller has sent a single message, before it was sent any. */
+    /// A caller has sent a single message, before it was sent any.
     private void nameCallers(SpaceTimeRecorder recorded, Set<String> ownNodes) {
         Multiset<Integer> sent = HashMultiset.create();
         Set<Integer> listeners = new HashSet<>();
@@ -69,17 +67,17 @@ final class NodeNames {
         });
     }
 
-    /** The name under which a node or an address is shown. */
+    /// The name under which a node or an address is shown.
     String of(String address) {
         return aliases.getOrDefault(address, address);
     }
 
-    /** The position of a node or an address; -1 if it is not in the diagram. */
+    /// The position of a node or an address; -1 if it is not in the diagram.
     int position(String address) {
         return positions.getOrDefault(of(address), -1);
     }
 
-    /** The position of a node of a {@link RecordedEvent}. */
+    /// The position of a node of a [RecordedEvent].
     int position(int recordedNode) {
         return places[recordedNode];
     }

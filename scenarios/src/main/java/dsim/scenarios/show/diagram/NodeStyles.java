@@ -19,25 +19,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jgrapht.alg.drawing.model.Point2D;
 
-/**
- * The recorded appearances with their colours and places. Nodes have their positions in the scene, and the marks follow
- * them.
- */
+/// The recorded appearances with their colours and places. Nodes have their positions in the scene, and the marks
+/// follow them.
 final class NodeStyles {
 
-    /**
-     * The colours that only tell values apart, such as blocks or terms, in the order of their use. Green is kept for
-     * leaders. Pink and orange come late, because they resemble red.
-     */
+    /// The colours that only tell values apart, such as blocks or terms, in the order of their use. Green is kept for
+    /// leaders. Pink and orange come late, because they resemble red.
     private static final ImmutableList<Integer> COLOURS = ImmutableList.of(0, 4, 3, 5, 1);
 
-    /**
-     * How a node or a mark looks.
-     *
-     * @param colour of its group; -1 if it has none, or is wrong
-     * @param pointer a position; -1 if there is none
-     * @param place of a mark
-     */
+    /// How a node or a mark looks.
+    ///
+    /// @param colour of its group; -1 if it has none, or is wrong
+    /// @param pointer a position; -1 if there is none
+    /// @param place of a mark
     record Look(State state, int colour, int pointer, List<Integer> path, Optional<Point2D> place) {
 
         boolean isCard() {
@@ -45,13 +39,13 @@ final class NodeStyles {
         }
     }
 
-    /** A look from an instant on. Within that instant, it begins with one of the {@link DiagramSteps}. */
+    /// A look from an instant on. Within that instant, it begins with one of the [DiagramSteps].
     record Step(long atNanos, int number, Look look) {}
 
-    /** The looks of each node and mark, in the order of time. */
+    /// The looks of each node and mark, in the order of time.
     final List<List<Step>> steps = new ArrayList<>();
 
-    /** From this time on, the looks are unknown. */
+    /// From this time on, the looks are unknown.
     final OptionalLong endNanos;
 
     private final NodeNames names;
@@ -60,19 +54,17 @@ final class NodeStyles {
     private final Map<String, Integer> cellColours = new LinkedHashMap<>();
     private final Map<String, Integer> groupColours = new HashMap<>();
 
-    /** The colours for groups without a meaning. No meaning of this run has one of them. */
+    /// The colours for groups without a meaning. No meaning of this run has one of them.
     private final List<Integer> free = new ArrayList<>(COLOURS);
 
-    /** The free colours, the one that has been out of use for the longest time first. */
+    /// The free colours, the one that has been out of use for the longest time first.
     private final List<Integer> idle = new ArrayList<>();
 
     private final Multiset<Integer> used = HashMultiset.create();
 
-    /**
-     * The looks of a scene.
-     *
-     * @param nodes the number of nodes that are shown
-     */
+    /// The looks of a scene.
+    ///
+    /// @param nodes the number of nodes that are shown
     NodeStyles(AppearanceRecorder recorded, NodeNames names, int nodes, StageLayout layout) {
         this.names = names;
         this.nodes = nodes;
@@ -94,7 +86,7 @@ final class NodeStyles {
         recorded.changes.forEach(change -> add(change, layout));
     }
 
-    /** The last place on the ring of each node and mark. */
+    /// The last place on the ring of each node and mark.
     static Map<String, Double> turns(AppearanceRecorder recorded, NodeNames names) {
         Map<String, Double> turns = new HashMap<>();
         for (Change change : recorded.changes) {
@@ -147,10 +139,8 @@ final class NodeStyles {
         };
     }
 
-    /**
-     * A group without a meaning keeps its colour until another one needs it. Only more groups at once than there are
-     * colours share one.
-     */
+    /// A group without a meaning keeps its colour until another one needs it. Only more groups at once than there are
+    /// colours share one.
     private int acquire(String group) {
         Integer colour = groupColours.get(group);
         if (colour == null) {
@@ -176,7 +166,7 @@ final class NodeStyles {
         return cellColours.getOrDefault(text, 0);
     }
 
-    /** The different looks, and for each node and mark the times of its changes and the numbers of its looks. */
+    /// The different looks, and for each node and mark the times of its changes and the numbers of its looks.
     ImmutableMap<String, Object> json() {
         Map<Look, Integer> numbers = new LinkedHashMap<>();
         List<Object> changes = new ArrayList<>();
@@ -199,7 +189,7 @@ final class NodeStyles {
                 .buildOrThrow();
     }
 
-    /** Parts that it does not have are left out. */
+    /// Parts that it does not have are left out.
     private Map<String, Object> json(Look look) {
         State state = look.state();
         Row row = state.row();

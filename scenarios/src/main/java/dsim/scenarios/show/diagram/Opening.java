@@ -3,17 +3,17 @@ package dsim.scenarios.show.diagram;
 import com.google.common.collect.ImmutableMap;
 import dsim.document.SpaceTime;
 
-/** Says what the player shows when its page opens. */
+/// Says what the player shows when its page opens.
 public final class Opening {
 
     private Opening() {}
 
-    /** Lets the player stand still at an instant. */
+    /// Lets the player stand still at an instant.
     public static SpaceTime at(SpaceTime diagram, long nanos) {
         return with(diagram, "opensAt", nanos);
     }
 
-    /** Lets the player's panel describe a node. */
+    /// Lets the player's panel describe a node.
     public static SpaceTime withNode(SpaceTime diagram, String node) {
         return with(diagram, "opensNode", diagram.nodes().indexOf(node));
     }

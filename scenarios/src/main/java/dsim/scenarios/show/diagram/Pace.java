@@ -13,47 +13,45 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * How the time of a run passes on the screen: slowly while messages travel, quickly in between. Linear between its
- * knots.
- */
+/// How the time of a run passes on the screen: slowly while messages travel, quickly in between. Linear between its
+/// knots.
 final class Pace {
 
-    /** The time on the screen of a message with the usual latency. */
+    /// The time on the screen of a message with the usual latency.
     static final double FLIGHT_MILLIS = 700;
 
-    /** An idle time takes this long for its first second, and grows with its square root. */
+    /// An idle time takes this long for its first second, and grows with its square root.
     private static final double IDLE_MILLIS = 900;
 
     private static final double IDLE_MILLIS_MAX = 2500;
 
-    /** The time that a reader gets for a caption. */
+    /// The time that a reader gets for a caption.
     private static final double READING_MILLIS = 1400;
 
-    /** A run that would take longer is played faster. */
+    /// A run that would take longer is played faster.
     private static final double LENGTH_MILLIS_MAX = 170_000;
 
-    /** If a run with highlights would take longer than this, the player hurries through the rest. */
+    /// If a run with highlights would take longer than this, the player hurries through the rest.
     private static final double PATIENCE_MILLIS = 60_000;
 
     private static final double HURRIED_MILLIS = 8000;
 
-    /** While messages travel without a break, the pace stays slow for this long before and after a highlight. */
+    /// While messages travel without a break, the pace stays slow for this long before and after a highlight.
     private static final double HIGHLIGHT_MILLIS = 5000;
 
     private static final int PERIODS_MAX = 2000;
     private static final long USUAL_LATENCY_NANOS = 1_000_000;
 
-    /** The time from the sending of a message to its arrival or loss. */
+    /// The time from the sending of a message to its arrival or loss.
     record Flight(long fromNanos, long toNanos) {}
 
-    /** The time between two knots, and how long it takes on the screen without hurry. */
+    /// The time between two knots, and how long it takes on the screen without hurry.
     private record Stretch(long toNanos, double millis, boolean isHighlight) {}
 
-    /** The part of a {@link Period} that is near a highlight. */
+    /// The part of a [Period] that is near a highlight.
     private record Vicinity(long fromNanos, long toNanos) {}
 
-    /** A time in which messages travel. */
+    /// A time in which messages travel.
     private static final class Period {
         private final long fromNanos;
         private long toNanos;
@@ -64,10 +62,8 @@ final class Pace {
             this.fromNanos = fromNanos;
         }
 
-        /**
-         * The speed of the animation. It follows from the geometric mean of the latencies, which single slow messages
-         * change little.
-         */
+        /// The speed of the animation. It follows from the geometric mean of the latencies, which single slow messages
+        /// change little.
         double millisPerNano() {
             return FLIGHT_MILLIS / StrictMath.exp(logLatencies / messages);
         }
@@ -75,13 +71,11 @@ final class Pace {
 
     private final NavigableMap<Long, Double> knots = new TreeMap<>();
 
-    /**
-     * The pace of a run.
-     *
-     * @param flights of the messages that a reader should be able to follow
-     * @param captions the times of the captions that a reader should be able to read
-     * @param highlights the times around which a long run stays slow
-     */
+    /// The pace of a run.
+    ///
+    /// @param flights of the messages that a reader should be able to follow
+    /// @param captions the times of the captions that a reader should be able to read
+    /// @param highlights the times around which a long run stays slow
     Pace(List<Flight> flights, Collection<Long> captions, Collection<Long> highlights, long endNanos) {
         NavigableMap<Long, Period> periods = periods(flights);
         NavigableSet<Long> times = new TreeSet<>(captions);
@@ -143,7 +137,7 @@ final class Pace {
         return isAfterCaption ? Math.max(READING_MILLIS, millis) : millis;
     }
 
-    /** Joins flights that overlap; of a long run also those that are close. */
+    /// Joins flights that overlap; of a long run also those that are close.
     private static NavigableMap<Long, Period> periods(List<Flight> flights) {
         List<Flight> sorted = ImmutableList.sortedCopyOf(Comparator.comparingLong(Flight::fromNanos), flights);
         double[] latencies = sorted.stream()
@@ -170,7 +164,7 @@ final class Pace {
         return periods;
     }
 
-    /** When an instant of the run is shown, in milliseconds from the beginning. */
+    /// When an instant of the run is shown, in milliseconds from the beginning.
     double millisAt(long nanos) {
         Map.Entry<Long, Double> before = Objects.requireNonNull(knots.floorEntry(nanos));
         Map.Entry<Long, Double> after = knots.higherEntry(nanos);
@@ -182,12 +176,12 @@ final class Pace {
                                 / (after.getKey() - before.getKey());
     }
 
-    /** The instants at which the pace changes, in nanoseconds. */
+    /// The instants at which the pace changes, in nanoseconds.
     NavigableSet<Long> times() {
         return knots.navigableKeySet();
     }
 
-    /** Pairs of nanoseconds and milliseconds. */
+    /// Pairs of nanoseconds and milliseconds.
     List<List<Number>> json() {
         List<List<Number>> pairs = new ArrayList<>();
         knots.forEach((nanos, millis) -> pairs.add(List.of(nanos, Math.round(millis * 100) / 100.0)));

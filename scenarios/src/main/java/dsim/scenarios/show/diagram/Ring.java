@@ -8,17 +8,16 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/**
- * Spreads the nodes of a ring just enough that they do not overlap. Whatever lies between two nodes stays between them.
- */
+/// Spreads the nodes of a ring just enough that they do not overlap. Whatever lies between two nodes stays between
+/// them.
 final class Ring {
 
-    /** The distance of neighbours that leaves room for their labels, as a share of a turn. */
+    /// The distance of neighbours that leaves room for their labels, as a share of a turn.
     private static final double GAP = 0.06;
 
     private static final int ROUNDS = 200;
 
-    /** The drawn turn of each true one, with a further node before 0 and after 1. */
+    /// The drawn turn of each true one, with a further node before 0 and after 1.
     private final NavigableMap<Double, Double> drawn = new TreeMap<>();
 
     Ring(Collection<Double> turns) {
@@ -43,7 +42,7 @@ final class Ring {
         }
     }
 
-    /** Where a turn from 0 to 1 is drawn. */
+    /// Where a turn from 0 to 1 is drawn.
     double drawn(double turn) {
         Map.Entry<Double, Double> after = drawn.higherEntry(turn);
         if (after == null) {

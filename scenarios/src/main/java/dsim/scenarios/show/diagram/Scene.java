@@ -25,16 +25,14 @@ import java.util.stream.IntStream;
 import org.jgrapht.alg.drawing.model.Point2D;
 import org.jgrapht.alg.util.UnionFind;
 
-/**
- * How a recorded run is played, in a page or as an animation: where its nodes stand, what is said when, and how time
- * passes.
- */
+/// How a recorded run is played, in a page or as an animation: where its nodes stand, what is said when, and how time
+/// passes.
 final class Scene {
 
-    /** Further nodes are not shown. */
+    /// Further nodes are not shown.
     static final int NODES_MAX = 1000;
 
-    /** More systems than these are not set apart. */
+    /// More systems than these are not set apart.
     private static final int SYSTEMS_MAX = 3;
 
     final ImmutableList<String> nodes;
@@ -44,10 +42,7 @@ final class Scene {
     final List<LinkRecorder.Line> lines;
     final Captions captions;
 
-    /**
-     * The types of messages that are {@linkplain dsim.trace.Routine routine}, by their position in the recorder's
-     * names.
-     */
+    /// The types of messages that are [routine][dsim.trace.Routine], by their position in the recorder's names.
     final Set<Integer> heartbeats;
 
     private final long endNanos;
@@ -80,12 +75,12 @@ final class Scene {
         this.endNanos = result.virtualNanos();
     }
 
-    /** The pace of the run. Without highlights, it hurries nowhere. */
+    /// The pace of the run. Without highlights, it hurries nowhere.
     Pace pace(Set<Long> highlights) {
         return new Pace(flights(), captions.listed().keySet(), highlights, endNanos);
     }
 
-    /** The times of the sketches, of the story and of a failure's trail. A run without sketches has no highlights. */
+    /// The times of the sketches, of the story and of a failure's trail. A run without sketches has no highlights.
     private Set<Long> highlights() {
         Set<Long> times = new TreeSet<>(recorded.appearances.timesOfSketches);
         if (!times.isEmpty()) {
@@ -95,7 +90,7 @@ final class Scene {
         return times;
     }
 
-    /** The nodes in parts that share neither messages nor groups; in one part if there are many, or a node is alone. */
+    /// The nodes in parts that share neither messages nor groups; in one part if there are many, or a node is alone.
     private List<List<String>> systems(RunResult result) {
         UnionFind<Integer> connected = new UnionFind<>(
                 new LinkedHashSet<>(IntStream.range(0, nodes.size()).boxed().toList()));
@@ -141,13 +136,13 @@ final class Scene {
         return flights;
     }
 
-    /** The position of the node of a {@link RecordedEvent}; -1 if it is not shown. */
+    /// The position of the node of a [RecordedEvent]; -1 if it is not shown.
     int position(int recordedNode) {
         int position = names.position(recordedNode);
         return position < nodes.size() ? position : -1;
     }
 
-    /** The positions of the given nodes, as far as they are shown. */
+    /// The positions of the given nodes, as far as they are shown.
     List<Integer> positions(List<Address> addresses) {
         return addresses.stream()
                 .limit(NODES_MAX)
@@ -156,7 +151,7 @@ final class Scene {
                 .toList();
     }
 
-    /** The scene as the script of the player reads it. */
+    /// The scene as the script of the player reads it.
     ImmutableMap<String, Object> json() {
         return ImmutableMap.<String, Object>builder()
                 .put(
@@ -197,7 +192,7 @@ final class Scene {
                 .buildOrThrow();
     }
 
-    /** The coordinates of a place, in thousandths of the height. */
+    /// The coordinates of a place, in thousandths of the height.
     static List<Long> json(Point2D place) {
         return List.of(Math.round(1000 * place.getX()), Math.round(1000 * place.getY()));
     }

@@ -22,10 +22,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Builds the space-time diagram of a finished run from its recorded events. */
+/// Builds the space-time diagram of a finished run from its recorded events.
 final class SpaceTimeSection {
 
-    /** The greatest total length of the texts; those next to the first failure are kept. */
+    /// The greatest total length of the texts; those next to the first failure are kept.
     private static final int TEXTS_MAX = 1_500_000;
 
     private final SpaceTimeRecorder recorded;
@@ -65,7 +65,7 @@ final class SpaceTimeSection {
         return new Scene(recorded, result, nodeNames);
     }
 
-    /** Chooses the texts that fit into the page, beginning at one event and going outwards. */
+    /// Chooses the texts that fit into the page, beginning at one event and going outwards.
     private boolean[] textsAround(int focus) {
         boolean[] hasText = new boolean[recorded.texts.size()];
         int length = 0;
@@ -80,7 +80,7 @@ final class SpaceTimeSection {
         return hasText;
     }
 
-    /** Encodes numbers as differences from the previous ones, so that they compress well. */
+    /// Encodes numbers as differences from the previous ones, so that they compress well.
     private ImmutableMap<String, byte[]> events(boolean[] hasText, ImmutableList.Builder<String> texts) {
         ByteSink kinds = new ByteSink();
         ByteSink times = new ByteSink();

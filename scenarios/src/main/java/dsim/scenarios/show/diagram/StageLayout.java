@@ -20,21 +20,19 @@ import org.jgrapht.alg.drawing.model.Box2D;
 import org.jgrapht.alg.drawing.model.Point2D;
 import org.jgrapht.graph.DefaultEdge;
 
-/**
- * Places the nodes of a run in an area of height 1: servers at the left, clients at the right, and all others between
- * them, as their overlay, on their ring or on a circle. Systems that have nothing to do with each other stand side by
- * side.
- */
+/// Places the nodes of a run in an area of height 1: servers at the left, clients at the right, and all others between
+/// them, as their overlay, on their ring or on a circle. Systems that have nothing to do with each other stand side by
+/// side.
 final class StageLayout {
 
-    /** Placing an overlay takes a time that grows with the square of its nodes. */
+    /// Placing an overlay takes a time that grows with the square of its nodes.
     private static final int OVERLAY_MAX = 350;
 
     private static final int COLUMN_MAX = 8;
     private static final double COLUMN_WIDTH = 0.35;
     private static final double SYSTEM_GAP = 0.3;
 
-    /** A single node of another kind stands in the centre of a circle of at least so many. */
+    /// A single node of another kind stands in the centre of a circle of at least so many.
     private static final int AROUND_MIN = 10;
 
     private final Map<String, Point2D> places = new HashMap<>();
@@ -44,17 +42,15 @@ final class StageLayout {
     private final Map<String, Double> turns;
     private final Ring ring;
 
-    /** The square around the ring. */
+    /// The square around the ring.
     private Optional<Box2D> ringArea = Optional.empty();
 
     private double width;
 
-    /**
-     * Places the nodes.
-     *
-     * @param systems the nodes, in parts that exchange no messages
-     * @param turns the last places on the ring, of nodes and of marks; empty if there is no ring
-     */
+    /// Places the nodes.
+    ///
+    /// @param systems the nodes, in parts that exchange no messages
+    /// @param turns the last places on the ring, of nodes and of marks; empty if there is no ring
     StageLayout(ImmutableList<String> nodes, List<List<String>> systems, Map<String, Double> turns, RunResult result) {
         this.nodes = nodes;
         this.result = result;
@@ -70,7 +66,7 @@ final class StageLayout {
         }
     }
 
-    /** Adds a system at the right, and returns the square between its columns. */
+    /// Adds a system at the right, and returns the square between its columns.
     private Box2D add(List<String> system) {
         List<String> middle = new ArrayList<>(system);
         boolean hasGroups = result.scenario().groups().stream().anyMatch(group -> group.size() > 2);
@@ -103,7 +99,7 @@ final class StageLayout {
         return area;
     }
 
-    /** A single node that runs a program that no other node runs, such as a registry. */
+    /// A single node that runs a program that no other node runs, such as a registry.
     private boolean isLoneProgram(Group group) {
         return group.count().isEmpty()
                 && result.scenario().groups().stream()
@@ -123,7 +119,7 @@ final class StageLayout {
         return names;
     }
 
-    /** Takes nodes out of the middle, unless they are many, or the middle would be empty. */
+    /// Takes nodes out of the middle, unless they are many, or the middle would be empty.
     private List<String> apart(List<String> middle, Set<String> wanted) {
         List<String> column = middle.stream().filter(wanted::contains).toList();
         if ((column.size() == middle.size() && turns.isEmpty()) || column.size() > COLUMN_MAX) {
@@ -148,7 +144,7 @@ final class StageLayout {
         }
     }
 
-    /** Clockwise from the top. One or two nodes stand side by side with the others. */
+    /// Clockwise from the top. One or two nodes stand side by side with the others.
     private void circle(List<String> members, Box2D area, boolean hasServers) {
         double first = switch (members.size()) {
             case 1 -> hasServers ? 0.25 : 0.75;
@@ -195,7 +191,7 @@ final class StageLayout {
         return ringArea.isPresent();
     }
 
-    /** The centre of the ring, whose diameter is 1; without a ring, the centre of the whole area. */
+    /// The centre of the ring, whose diameter is 1; without a ring, the centre of the whole area.
     Point2D middle() {
         return Point2D.of(ringArea.map(area -> area.getMinX() + 0.5).orElse(width / 2), 0.5);
     }
@@ -204,7 +200,7 @@ final class StageLayout {
         return onCircle(ringArea.orElseThrow(), ring.drawn(turn));
     }
 
-    /** The links of the overlay at the end of the run, as pairs of positions. */
+    /// The links of the overlay at the end of the run, as pairs of positions.
     List<List<Integer>> links() {
         return links;
     }

@@ -9,12 +9,12 @@ import org.jgrapht.nio.DefaultAttribute;
 import org.jgrapht.nio.graphml.GraphMLExporter;
 import org.jgrapht.nio.graphml.GraphMLExporter.AttributeCategory;
 
-/** Undirected graphs in GraphML, the format that Gephi, NetworkX and igraph share. */
+/// Undirected graphs in GraphML, the format that Gephi, NetworkX and igraph share.
 public final class GraphMl {
 
     private GraphMl() {}
 
-    /** A file whose nodes have a label and their degree. */
+    /// A file whose nodes have a label and their degree.
     public static String write(Graph<String, DefaultEdge> graph) {
         GraphMLExporter<String, DefaultEdge> exporter = new GraphMLExporter<>(name -> name);
         exporter.registerAttribute("label", AttributeCategory.NODE, AttributeType.STRING);

@@ -23,15 +23,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Captures the messages of a run as pcapng, the format of Wireshark (M. Tüxen and others, <i>PCAP Now Generic Capture
- * File Format</i>, draft-ietf-opsawg-pcapng): the frames of the protocol in UDP or TCP over IPv4, as they leave their
- * senders. The n-th node has the address 10.0.0.n, resolved to its name, and the identity of each message is the
- * comment of its packet.
- *
- * <p>Java's {@code ObjectOutputStream} begins with a header of four bytes. By default, this header does not count as a
- * message, so it is missing from the capture.
- */
+/// Captures the messages of a run as pcapng, the format of Wireshark (M. Tüxen and others, _PCAP Now Generic Capture
+/// File Format_, draft-ietf-opsawg-pcapng): the frames of the protocol in UDP or TCP over IPv4, as they leave their
+/// senders. The n-th node has the address 10.0.0.n, resolved to its name, and the identity of each message is the
+/// comment of its packet.
+///
+/// Java's `ObjectOutputStream` begins with a header of four bytes. By default, this header does not count as a message,
+/// so it is missing from the capture.
 public final class PacketCapture implements TraceSink {
 
     private static final int SECTION_BLOCK = 0x0A0D0D0A;
@@ -49,12 +47,12 @@ public final class PacketCapture implements TraceSink {
     private static final int UDP = 17;
     private static final int PUSH_ACKNOWLEDGE = 0x18;
 
-    /** The most data in one packet. Longer frames take several on a stream, and are cut in a datagram. */
+    /// The most data in one packet. Longer frames take several on a stream, and are cut in a datagram.
     private static final int DATA_MAX = 65_000;
 
     private record Message(long atNanos, MessageIdentity identity, Address to, Object content) {}
 
-    /** One direction of a connection. */
+    /// One direction of a connection.
     private record Link(Address from, Address to) {}
 
     private final EventFilter filter;
@@ -65,7 +63,7 @@ public final class PacketCapture implements TraceSink {
     private final Map<Link, Integer> sequences = new LinkedHashMap<>();
     private long sent;
 
-    /** Captures the selected messages. */
+    /// Captures the selected messages.
     public PacketCapture(EventFilter filter) {
         this.filter = filter;
     }
@@ -88,12 +86,12 @@ public final class PacketCapture implements TraceSink {
         return false;
     }
 
-    /** How many messages of the run are there. */
+    /// How many messages of the run are there.
     public String extent() {
         return Numbers.grouped(messages.size()) + " of " + Numbers.grouped(sent) + " messages";
     }
 
-    /** The file of the finished run. */
+    /// The file of the finished run.
     public byte[] file(Scenario scenario) {
         Map<Address, Transport<?>> transports = new LinkedHashMap<>();
         for (Group group : scenario.groups()) {
@@ -168,7 +166,7 @@ public final class PacketCapture implements TraceSink {
         } while (begin < frame.length && kind == Transport.Kind.STREAM);
     }
 
-    /** An IPv4 packet. */
+    /// An IPv4 packet.
     private byte[] packet(Link link, Transport.Kind kind, byte[] data) {
         boolean isStream = kind == Transport.Kind.STREAM;
         int length = (isStream ? 20 : 8) + data.length;
@@ -192,7 +190,7 @@ public final class PacketCapture implements TraceSink {
         return packet.array();
     }
 
-    /** The checksum of the Internet protocols (RFC 1071). */
+    /// The checksum of the Internet protocols (RFC 1071).
     private static short checksum(ByteBuffer packet, int from, int to, int initial) {
         long sum = initial;
         for (int i = from; i < to; i += 2) {

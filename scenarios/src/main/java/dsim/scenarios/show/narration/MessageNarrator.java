@@ -18,10 +18,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 
-/**
- * Describes the messages of some nodes. A broadcast gets one sentence, and {@link Routine} messages are counted after
- * their first sentence.
- */
+/// Describes the messages of some nodes. A broadcast gets one sentence, and [Routine] messages are counted after their
+/// first sentence.
 public final class MessageNarrator {
 
     private static final int CONTENT_MAX = 100;
@@ -30,7 +28,7 @@ public final class MessageNarrator {
 
     private record Habit(String type, TraceEvent.Kind kind, String reason) {
 
-        /** A single lost probe can cause a false alarm, so lost messages are routine only if there are very many. */
+        /// A single lost probe can cause a false alarm, so lost messages are routine only if there are very many.
         long told() {
             return kind == TraceEvent.Kind.DROP && !reason.equals(DropReason.DOWN.toString()) ? LOSSES_MAX : 1;
         }
@@ -39,21 +37,19 @@ public final class MessageNarrator {
     private final Set<String> nodes;
     private final ObjLongConsumer<String> output;
 
-    /**
-     * How many routine messages have got no sentence. A count is negative while further messages get their sentences.
-     */
+    /// How many routine messages have got no sentence. A count is negative while further messages get their sentences.
     private final Map<Habit, Long> folded = new LinkedHashMap<>();
 
-    /** The sendings of one message that are not told yet. */
+    /// The sendings of one message that are not told yet.
     private final List<TraceEvent> broadcast = new ArrayList<>();
 
-    /** Creates a narrator that passes each sentence with its time to the output. */
+    /// Creates a narrator that passes each sentence with its time to the output.
     public MessageNarrator(Set<String> nodes, ObjLongConsumer<String> output) {
         this.nodes = nodes;
         this.output = output;
     }
 
-    /** Receives the next event for which the algorithm has no sentence of its own. */
+    /// Receives the next event for which the algorithm has no sentence of its own.
     public void on(TraceEvent event) {
         if (!isOwnMessage(event)) {
             return;
@@ -100,7 +96,7 @@ public final class MessageNarrator {
                 && event.subject().equals(first.subject());
     }
 
-    /** Tells the last sending, which has waited for further receivers. Call this before printing any other sentence. */
+    /// Tells the last sending, which has waited for further receivers. Call this before printing any other sentence.
     public void flush() {
         if (!broadcast.isEmpty()) {
             TraceEvent first = broadcast.getFirst();
@@ -120,7 +116,7 @@ public final class MessageNarrator {
         output.accept(sentence + (content.isEmpty() ? "" : ": " + content), event.timeNanos());
     }
 
-    /** Ends the narration with the numbers of the routine messages that it has left out. */
+    /// Ends the narration with the numbers of the routine messages that it has left out.
     public void finish(long nanos) {
         flush();
         List<String> counts = new ArrayList<>();

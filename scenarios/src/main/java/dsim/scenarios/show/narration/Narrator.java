@@ -21,10 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Describes the events of one run in sentences: the events of the algorithms, and the faults. It has to see every
- * event.
- */
+/// Describes the events of one run in sentences: the events of the algorithms, and the faults. It has to see every
+/// event.
 public final class Narrator {
 
     private record Voice(AlgorithmDefinition<?, ?, ?> algorithm, Function<TraceEvent, Optional<String>> sentence) {}
@@ -33,7 +31,7 @@ public final class Narrator {
     private final Set<Address> crashed = new HashSet<>();
     private ImmutableList<ImmutableList<Address>> parts = ImmutableList.of();
 
-    /** The faults by the text that their events have. */
+    /// The faults by the text that their events have.
     private final Map<String, FaultSchedule.Entry> faults = new HashMap<>();
 
     private final FaultText words;
@@ -60,20 +58,18 @@ public final class Narrator {
                 : Optional.empty();
     }
 
-    /** The lab's terms, which follow the events that {@link #steps} reads. */
+    /// The lab's terms, which follow the events that [#steps] reads.
     public Terms terms() {
         return terms;
     }
 
-    /**
-     * Like {@link #sentence}, but an exercise gets the steps of its working, of which an event may complete several.
-     */
+    /// Like [#sentence], but an exercise gets the steps of its working, of which an event may complete several.
     public List<String> steps(TraceEvent event) {
         Optional<String> usual = sentence(event);
         return terms.steps(event).orElseGet(() -> usual.stream().toList());
     }
 
-    /** The sentence about the next event, without a full stop; empty if there is nothing to say. */
+    /// The sentence about the next event, without a full stop; empty if there is nothing to say.
     public Optional<String> sentence(TraceEvent event) {
         return switch (event.kind()) {
             case FAULT -> ofNetwork(event);
@@ -86,12 +82,12 @@ public final class Narrator {
         };
     }
 
-    /** Receives the {@linkplain dsim.trace.TraceSink#onPartsOfFault nodes} that the fault of the next event has hit. */
+    /// Receives the [nodes][dsim.trace.TraceSink#onPartsOfFault] that the fault of the next event has hit.
     public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
         this.parts = parts;
     }
 
-    /** Lines below the sentence about an event. */
+    /// Lines below the sentence about an event.
     public ImmutableList<String> details(TraceEvent event) {
         Voice voice = voices.get(event.node());
         return voice == null ? ImmutableList.of() : voice.algorithm().details(event);
@@ -115,9 +111,7 @@ public final class Narrator {
         };
     }
 
-    /**
-     * Faults of nodes are described by the events of the nodes. A duration is left out, since the end is an event too.
-     */
+    /// Faults of nodes are described by the events of the nodes. A duration is left out, since the end is an event too.
     private Optional<String> ofNetwork(TraceEvent event) {
         return Optional.ofNullable(faults.get(event.subject().toString()))
                 .filter(entry -> entry.fault().kind().scope() != FaultKind.Scope.NODES

@@ -1,9 +1,7 @@
 package dsim.scenarios.show.playground;
 
-/**
- * Writes four bytes as five characters, which takes 6 % less space than Base64. A tilde replaces the character
- * {@code <}, so that the text cannot end its script element. The script {@code live.js} decodes it.
- */
+/// Writes four bytes as five characters, which takes 6 % less space than Base64. A tilde replaces the character `<`, so
+/// that the text cannot end its script element. The script `live.js` decodes it.
 final class Ascii85 {
 
     private static final int BASE = 85;

@@ -29,25 +29,21 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/**
- * The program of an HTML report whose reader can change the scenario and run it again: the simulator, which the module
- * {@code scenarios/browser} compiles.
- */
+/// The program of an HTML report whose reader can change the scenario and run it again: the simulator, which the module
+/// `scenarios/browser` compiles.
 public final class PlaygroundPage {
 
-    /**
-     * The index of the compiled simulator of a jar: a line for each export that adds algorithms, with their names and
-     * files.
-     */
+    /// The index of the compiled simulator of a jar: a line for each export that adds algorithms, with their names and
+    /// files.
     public static final String INDEX = "dsim/scenarios/browser/simulators.txt";
 
-    /** The first letters of these exports. */
+    /// The first letters of these exports.
     public static final String PROVIDER = "provider";
 
-    /** Before the name of a file that an algorithm reads. */
+    /// Before the name of a file that an algorithm reads.
     public static final String FILE = "+";
 
-    /** A simulator that was compiled for browsers: the names and files of its algorithms by export. */
+    /// A simulator that was compiled for browsers: the names and files of its algorithms by export.
     private record Simulator(URL index, ImmutableSetMultimap<String, String> exports) {
 
         static Simulator of(URL index) {
@@ -75,7 +71,7 @@ public final class PlaygroundPage {
         }
     }
 
-    /** The simulator is most of a page's size, so it gets the best compression. */
+    /// The simulator is most of a page's size, so it gets the best compression.
     private static final class SmallestGzip extends GZIPOutputStream {
 
         SmallestGzip(OutputStream target) throws IOException {
@@ -87,7 +83,7 @@ public final class PlaygroundPage {
     private final AlgorithmRegistry registry;
     private final Simulator simulator;
 
-    /** The algorithms that the page has. */
+    /// The algorithms that the page has.
     private final ImmutableSet<String> algorithms;
 
     private PlaygroundPage(AlgorithmRegistry registry, Simulator simulator, ImmutableSet<String> algorithms) {
@@ -96,11 +92,9 @@ public final class PlaygroundPage {
         this.algorithms = algorithms;
     }
 
-    /**
-     * A page that can run some algorithms; empty if there is no compiled simulator that has them.
-     *
-     * @param algorithms their names
-     */
+    /// A page that can run some algorithms; empty if there is no compiled simulator that has them.
+    ///
+    /// @param algorithms their names
     public static Optional<PlaygroundPage> with(AlgorithmRegistry registry, ImmutableSet<String> algorithms) {
         return simulators(registry)
                 .filter(simulator -> simulator.algorithms().containsAll(algorithms))
@@ -108,7 +102,7 @@ public final class PlaygroundPage {
                 .map(simulator -> new PlaygroundPage(registry, simulator, algorithms));
     }
 
-    /** The page that can run most algorithms; empty if there is no compiled simulator. */
+    /// The page that can run most algorithms; empty if there is no compiled simulator.
     public static Optional<PlaygroundPage> largest(AlgorithmRegistry registry) {
         return simulators(registry)
                 .max(Comparator.comparingInt(simulator -> simulator.algorithms().size()))
@@ -128,12 +122,12 @@ public final class PlaygroundPage {
         return indexes.stream().map(Simulator::of);
     }
 
-    /** The names of the algorithms that it can run. */
+    /// The names of the algorithms that it can run.
     public ImmutableSet<String> algorithms() {
         return algorithms;
     }
 
-    /** The files that the algorithms of the page read. */
+    /// The files that the algorithms of the page read.
     public ImmutableSet<String> files() {
         return simulator.exports().asMap().values().stream()
                 .filter(words -> words.stream().anyMatch(algorithms::contains))
@@ -143,12 +137,10 @@ public final class PlaygroundPage {
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    /**
-     * The program of a page.
-     *
-     * @param scenarios the texts of the scenarios by name; the report belongs to the first scenario
-     * @param menu for each heading, the labels of its shipped scenarios, by the names that {@code dsim run} knows
-     */
+    /// The program of a page.
+    ///
+    /// @param scenarios the texts of the scenarios by name; the report belongs to the first scenario
+    /// @param menu for each heading, the labels of its shipped scenarios, by the names that `dsim run` knows
     public PageProgram program(ImmutableMap<String, String> scenarios, Map<String, Map<String, String>> menu) {
         StringBuilder element = new StringBuilder("<div class=\"live\" data-first=\"")
                 .append(HtmlEscapers.htmlEscaper()

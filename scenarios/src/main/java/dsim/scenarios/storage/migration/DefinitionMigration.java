@@ -2,7 +2,6 @@ package dsim.scenarios.storage.migration;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.AlgorithmDefinition;
-import dsim.algorithm.Corrects;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.model.SeedRange;
 import dsim.scenarios.registry.AlgorithmRegistry;
@@ -15,24 +14,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Migrates the resolved scenario in a record or recording. */
+/// Migrates the resolved scenario in a record or recording.
 public final class DefinitionMigration {
 
-    /** For each algorithm, how it behaved in format 1, before it had the parameter, where that is not the default. */
+    /// For each algorithm, how it behaved in format 1, before it had the parameter, where that is not the default.
     private static final ImmutableMap<String, String> IMPLIED =
             ImmutableMap.of("gossip-peer", "reconnect: false", "pricefeed", "any-host: true");
 
-    /** The first revision of Chord in which a removal names its key. */
+    /// The first revision of Chord in which a removal names its key.
     private static final int CHORD_REMOVES_BY_KEY = 5;
 
-    /**
-     * The revision of each election in which any difference between the starts made a node late. Before it, no node was
-     * late.
-     */
+    /// The revision of each election in which any difference between the starts made a node late. Before it, no node
+    /// was late.
     private static final ImmutableMap<String, Integer> LATE_AT_ONCE =
             ImmutableMap.of("bully", 2, "chang-roberts", 2, "ring", 3);
 
-    /** The first revision of dsim in which a sweep has 30 seeds by default, and a bare number counts its seeds. */
+    /// The first revision of dsim in which a sweep has 30 seeds by default, and a bare number counts its seeds.
     private static final int COUNTED_SEEDS = 51;
 
     private final Tree.Mapping definition;
@@ -42,7 +39,7 @@ public final class DefinitionMigration {
         this.definition = definition;
     }
 
-    /** The definition that means now what the stored definition meant. An invalid definition stays as it is. */
+    /// The definition that means now what the stored definition meant. An invalid definition stays as it is.
     public static String of(String stored, long format, Map<String, Integer> revisions, boolean predatesTcpTimeout) {
         return YamlText.mapping(stored)
                 .map(tree -> {
@@ -57,7 +54,7 @@ public final class DefinitionMigration {
                 .orElse(stored);
     }
 
-    /** A definition that names no model of TCP or no edition is older than that choice, and means the first one. */
+    /// A definition that names no model of TCP or no edition is older than that choice, and means the first one.
     private void addEarlierMachines(boolean predatesTcpTimeout) {
         List<Tree.Mapping> programs = groups().filter(group ->
                         group.value("python").or(() -> group.value("java")).isPresent())
@@ -70,7 +67,7 @@ public final class DefinitionMigration {
         }
     }
 
-    /** A bare number was one seed, and a sweep without seeds had only the seed of its scenario. */
+    /// A bare number was one seed, and a sweep without seeds had only the seed of its scenario.
     private void keepSingleSeed(Tree.Mapping sweep) {
         String seed = sweep.text("seeds")
                 .filter(text -> !text.matches("|null|~"))
@@ -82,7 +79,7 @@ public final class DefinitionMigration {
         }
     }
 
-    /** Switches off the corrections that are later than the revisions of a stored run. */
+    /// Switches off the corrections that are later than the revisions of a stored run.
     private void addEarlierBehaviour(long format, Map<String, Integer> revisions) {
         if (format == 1) {
             IMPLIED.forEach(this::addParameter);
@@ -102,9 +99,8 @@ public final class DefinitionMigration {
         }
     }
 
-    /**
-     * Sets a group's {@linkplain Corrects switches} to false, if their corrections are later than the stored revision.
-     */
+    /// Sets a group's [switches][dsim.algorithm.Corrects] to false, if their corrections are later than the stored
+    /// revision.
     private void switchOff(Tree.Mapping group, AlgorithmDefinition<?, ?, ?> algorithm, int storedRevision) {
         ConfigSchema.of(algorithm.config()).switches().forEach((key, revision) -> {
             if (storedRevision < revision) {
@@ -114,7 +110,7 @@ public final class DefinitionMigration {
         });
     }
 
-    /** Up to release 0.9.0, keys with the same identifier shared one value in a ring with a given number of bits. */
+    /// Up to release 0.9.0, keys with the same identifier shared one value in a ring with a given number of bits.
     private void shareChordValues(Tree.Mapping params) {
         if (params.text("bits").orElse("").matches("[0-9]+")
                 && params.text("bug").orElse("none").equals("none")) {
@@ -127,7 +123,7 @@ public final class DefinitionMigration {
         parameters(algorithm).forEach(params -> add(params, entry));
     }
 
-    /** Adds an entry, such as {@code reconnect: false}, unless the mapping has its key. */
+    /// Adds an entry, such as `reconnect: false`, unless the mapping has its key.
     private void add(Tree.Mapping mapping, String entry) {
         YamlText.mapping(entry)
                 .orElseThrow()
@@ -144,7 +140,7 @@ public final class DefinitionMigration {
                 .flatMap(group -> group.mapping("params").stream());
     }
 
-    /** Whether a stored definition has a section, but is older than one of the section's keys. */
+    /// Whether a stored definition has a section, but is older than one of the section's keys.
     public static boolean lacks(String stored, String section, String key) {
         return YamlText.mapping(stored).stream()
                 .flatMap(tree -> tree.mapping(section).stream())

@@ -2,7 +2,7 @@ package dsim.scenarios.storage.migration;
 
 import java.util.Optional;
 
-/** The releases whose files name no build. Both call themselves 0.1.0; the format tells them apart. */
+/// The releases whose files name no build. Both call themselves 0.1.0; the format tells them apart.
 public enum EarlierRelease {
     FIRST("d5c1349"),
     SECOND("f74f4d45");
@@ -15,7 +15,7 @@ public enum EarlierRelease {
         this.commit = commit;
     }
 
-    /** The release that wrote a file, if it is one of these. */
+    /// The release that wrote a file, if it is one of these.
     public static Optional<EarlierRelease> of(long format, String version) {
         if (!version.equals(VERSION) || format > 2) {
             return Optional.empty();
@@ -27,7 +27,7 @@ public enum EarlierRelease {
         return commit;
     }
 
-    /** Why its runs cannot be repeated bit for bit; empty if they can. */
+    /// Why its runs cannot be repeated bit for bit; empty if they can.
     public Optional<String> obstacle() {
         return this == FIRST
                 ? Optional.of(

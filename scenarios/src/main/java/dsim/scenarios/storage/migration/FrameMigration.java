@@ -10,16 +10,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Migrates the frames of the record transport in a recording of format 1. The id of a protocol and the tag of a message
- * follow from the names of the message types, so the current actors would drop these frames. Other bytes stay as they
- * are.
- */
+/// Migrates the frames of the record transport in a recording of format 1. The id of a protocol and the tag of a
+/// message follow from the names of the message types, so the current actors would drop these frames. Other bytes stay
+/// as they are.
 final class FrameMigration {
 
     private static final int FRAME_BYTES_MAX = 1 << 20;
 
-    /** The protocols, by their ids in format 1. */
+    /// The protocols, by their ids in format 1.
     private static final ImmutableMap<Integer, Protocol> PROTOCOLS = ImmutableMap.of(
             0xbb7af58d, Protocol.of(0x62a97bca, "bully", "Alive Election Leading Probe ProbeAnswer StartElection"),
             0x270252b7, Protocol.of(0x897d5228, "ring", "Coordinator Election Probe ProbeAnswer StartElection Taken"),
@@ -30,14 +28,12 @@ final class FrameMigration {
                             "gossip",
                             "Accepted Connect Connected Dead LivenessReply LivenessRequest Peers Refused Register Rumour Say"));
 
-    /** The incomplete frame of each connection that carries one of the protocols. */
+    /// The incomplete frame of each connection that carries one of the protocols.
     private final Map<String, byte[]> incomplete = new HashMap<>();
 
-    /**
-     * A protocol as it is now.
-     *
-     * @param tags by the tags of format 1; a tag is the position of a type in alphabetical order
-     */
+    /// A protocol as it is now.
+    ///
+    /// @param tags by the tags of format 1; a tag is the position of a type in alphabetical order
     private record Protocol(int id, List<Integer> tags) {
 
         static Protocol of(int id, String family, String earlierTypes) {
@@ -60,7 +56,7 @@ final class FrameMigration {
         return frame.array();
     }
 
-    /** The frames that received bytes complete; the rest is held back until its frame is complete. */
+    /// The frames that received bytes complete; the rest is held back until its frame is complete.
     byte[] stream(String connection, byte[] received) {
         byte[] bytes = Bytes.concat(incomplete.getOrDefault(connection, new byte[0]), received);
         ByteBuffer frames = ByteBuffer.wrap(bytes);
@@ -84,7 +80,7 @@ final class FrameMigration {
         return Arrays.copyOf(bytes, end);
     }
 
-    /** Changes a frame in place. It begins with the id, the sender's host behind its length, the port, and the tag. */
+    /// Changes a frame in place. It begins with the id, the sender's host behind its length, the port, and the tag.
     private static void migrate(ByteBuffer frame) {
         Protocol protocol = frame.limit() > Integer.BYTES ? PROTOCOLS.get(frame.getInt(0)) : null;
         if (protocol == null) {

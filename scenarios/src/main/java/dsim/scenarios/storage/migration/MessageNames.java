@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import java.util.Objects;
 
-/** The message types that have other names than in format 1. */
+/// The message types that have other names than in format 1.
 final class MessageNames {
 
     private static final ImmutableMap<String, ImmutableMap<String, String>> BY_FAMILY = ImmutableMap.of(
@@ -28,12 +28,12 @@ final class MessageNames {
 
     private MessageNames() {}
 
-    /** The current names by the earlier ones, for the algorithms whose names begin with a word. */
+    /// The current names by the earlier ones, for the algorithms whose names begin with a word.
     static ImmutableMap<String, String> ofFamily(String family) {
         return Objects.requireNonNull(BY_FAMILY.get(family));
     }
 
-    /** The current names by the earlier ones, for the algorithms of a resolved scenario. */
+    /// The current names by the earlier ones, for the algorithms of a resolved scenario.
     static ImmutableMap<String, String> ofScenario(String definition) {
         ImmutableMap.Builder<String, String> names = ImmutableMap.builder();
         Maps.filterKeys(BY_FAMILY, family -> definition.contains("\n    run: " + family))

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/** Migrates the steps of one recording, in their order. */
+/// Migrates the steps of one recording, in their order.
 public final class StepMigration {
 
-    /** Patterns of the effects of format 1, with their current wording. */
+    /// Patterns of the effects of format 1, with their current wording.
     private static final ImmutableMap<Pattern, String> EFFECTS = ImmutableMap.of(
             Pattern.compile("^keeps "), "persists ",
             Pattern.compile("^notes "), "observes ",
@@ -23,7 +23,7 @@ public final class StepMigration {
 
     private StepMigration() {}
 
-    /** Converts the steps of a format to the current one. An invalid step stays invalid. */
+    /// Converts the steps of a format to the current one. An invalid step stays invalid.
     public static UnaryOperator<Map<?, ?>> from(long format) {
         return format == 1 ? new StepMigration()::step : UnaryOperator.identity();
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code explain} knows every key of the JSON Schema, and every entry of the manual's glossary. */
+/// `explain` knows every key of the JSON Schema, and every entry of the manual's glossary.
 class ExplainTest {
 
     @TempDir
@@ -100,7 +100,7 @@ class ExplainTest {
         assertTrue(said.out().lines().findFirst().orElseThrow().contains(partOfMeaning), said.out());
     }
 
-    /** A lab may have a check of the same name, with other rules. */
+    /// A lab may have a check of the same name, with other rules.
     @Test
     void explainsEachCheckOfProgramsOnce() {
         HelpIndex index = new HelpIndex(AlgorithmRegistry.ofClassPath()).withPrograms();

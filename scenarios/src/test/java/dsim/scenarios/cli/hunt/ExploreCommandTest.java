@@ -89,7 +89,7 @@ class ExploreCommandTest {
                 .assertSays(0, "PASS");
     }
 
-    /** The options that a scenario's comment gives; none if it has no such comment. */
+    /// The options that a scenario's comment gives; none if it has no such comment.
     private static String documentedOptions(String name) throws IOException {
         return Pattern.compile("(?m)^# .*explore with: (.*)$")
                 .matcher(Files.readString(SHIPPED.resolve(name + ".yaml")))

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files of a failure, during the shrinking and after it. */
+/// The files of a failure, during the shrinking and after it.
 class FailureFilesTest {
 
-    /** The run ends before anybody notices that the leader has crashed. */
+    /// The run ends before anybody notices that the leader has crashed.
     private static final String SCENARIO = """
             stop: {at: 5001ms}
             nodes: {p: {run: bully, count: %d}}

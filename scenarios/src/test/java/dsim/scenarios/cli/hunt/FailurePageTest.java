@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whoever gets only the page of a found failure can replay the failure. */
+/// Whoever gets only the page of a found failure can replay the failure.
 class FailurePageTest {
 
     @TempDir

@@ -10,10 +10,11 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A healthy lab prints no warning, whenever it starts, and also if a peer restarts. The labs run on the virtual clock. */
+/// A healthy lab prints no warning, whenever it starts, and also if a peer restarts. The labs run on the virtual clock.
 class HealthyLabsTest {
 
-    /** The terminals of the node "first" and of the node "own", which starts later. The node "other" runs the same program as "own". */
+    /// The terminals of the node "first" and of the node "own", which starts later. The node "other" runs the same
+    /// program as "own".
     private static List<SimulatedTerminal> run(String first, String member, int startSeconds, String fault) {
         Scenario scenario = Scenario.parse("""
             stop: {at: 150s}

@@ -28,7 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the warnings of live commands about other programs. The test controls the clock and the connections of the host. */
+/// Tests the warnings of live commands about other programs. The test controls the clock and the connections of the
+/// host.
 class LiveWarningsTest {
 
     private static final Address PEER = Address.of("127.0.0.1", 8080);

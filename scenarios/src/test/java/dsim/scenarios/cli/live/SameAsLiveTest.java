@@ -29,17 +29,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.Model.CommandSpec;
 
-/**
- * A lab's scenario runs the actors, the transport and the dialect of its live commands. The ring lab is not listed, because its live
- * command runs the scenario itself.
- */
+/// A lab's scenario runs the actors, the transport and the dialect of its live commands. The ring lab is not listed,
+/// because its live command runs the scenario itself.
 class SameAsLiveTest {
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
 
     @TempDir
     private Path directory;
 
-    /** The last column lists what the user gives the live command. No socket is opened. */
+    /// The last column lists what the user gives the live command. No socket is opened.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             uppercase-datagram-lost      | server   | uppercase   | ''
@@ -74,7 +72,7 @@ class SameAsLiveTest {
         assertEquals(essentials(live.read(1).orThrow().groups().getFirst().program()), essentials(simulated));
     }
 
-    /** The live peer is another description of the same actor, with files on disk. */
+    /// The live peer is another description of the same actor, with files on disk.
     @Test
     void aSimulatedSwarmUsesTheTransportOfTorrentFetch() {
         ImmutableList<Group> groups = Scenario.parse(

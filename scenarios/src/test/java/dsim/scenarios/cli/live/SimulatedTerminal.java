@@ -30,10 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Collects the warnings that a live command would print if it ran one node of a simulation. The command's own observer and the watchers
- * of all live commands see only that node's events. The state of the sockets is derived from the simulated messages.
- */
+/// Collects the warnings that a live command would print if it ran one node of a simulation. The command's own observer
+/// and the watchers of all live commands see only that node's events. The state of the sockets is derived from the
+/// simulated messages.
 final class SimulatedTerminal implements TraceSink {
 
     final List<String> warnings = new ArrayList<>();
@@ -48,7 +47,7 @@ final class SimulatedTerminal implements TraceSink {
     private final Map<Address, DisconnectReason> failed = new LinkedHashMap<>();
     private boolean hasAccepted;
 
-    /** Runs the first node of a group. */
+    /// Runs the first node of a group.
     SimulatedTerminal(Group group) {
         self = group.addresses().getFirst();
         usesTcp = group.program().transport().kind() != Transport.Kind.DATAGRAM;

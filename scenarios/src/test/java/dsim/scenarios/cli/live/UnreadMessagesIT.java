@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The answer of a live command, and of its replay, names the messages that it could not read. */
+/// The answer of a live command, and of its replay, names the messages that it could not read.
 class UnreadMessagesIT {
 
-    /** Python's {@code pickle.dumps(('successor', None, None), 2)}: a request of Chord in the dialect f24. */
+    /// Python's `pickle.dumps(('successor', None, None), 2)`: a request of Chord in the dialect f24.
     private static final String REQUEST = "80025809000000737563636573736f7271004e4e8771012e";
 
-    /** Python's {@code pickle.dumps(613, 2)}. */
+    /// Python's `pickle.dumps(613, 2)`.
     private static final String NUMBER = "80024d65022e";
 
     @TempDir

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** A host whose clock and connections a test sets. */
+/// A host whose clock and connections a test sets.
 final class VirtualHost implements HostControl<Object> {
     private record Task(long nanos, Runnable action) {}
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The messages of {@code live bitcoin} while it waits for public nodes. The events are made up, so no name is resolved. */
+/// The messages of `live bitcoin` while it waits for public nodes. The events are made up, so no name is resolved.
 class WaitingFetchTest {
 
     private static final Address PEER = Address.of("127.0.0.1", 8333);

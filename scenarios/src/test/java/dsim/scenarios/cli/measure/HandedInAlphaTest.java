@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The sentences, the table and the figure for a user's own overlay say the same, and rest on true degrees. */
+/// The sentences, the table and the figure for a user's own overlay say the same, and rest on true degrees.
 class HandedInAlphaTest {
 
     private final Path directory;

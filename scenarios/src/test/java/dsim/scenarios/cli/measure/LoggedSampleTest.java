@@ -25,13 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/**
- * A pattern reads any log, and a doubtful reading without a pattern says so. In these files, a tilde is a line break.
- * Their graph is a triangle of the nodes 1, 2 and 3, with the nodes 4 and 5 attached to node 1.
- */
+/// A pattern reads any log, and a doubtful reading without a pattern says so. In these files, a tilde is a line break.
+/// Their graph is a triangle of the nodes 1, 2 and 3, with the nodes 4 and 5 attached to node 1.
 class LoggedSampleTest {
 
-    /** The number of nodes for each degree. */
+    /// The number of nodes for each degree.
     private static final Map<Integer, Integer> DEGREES = Map.of(1, 2, 2, 2, 4, 1);
 
     @TempDir
@@ -53,7 +51,7 @@ class LoggedSampleTest {
         return measure("powerlaw", options, more);
     }
 
-    /** A line for each link, with A and B for its ends. */
+    /// A line for each link, with A and B for its ends.
     private static String edges(String form) {
         return List.of("12", "13", "23", "41", "51").stream()
                 .map(ends -> form.replace("A", ends.substring(0, 1)).replace("B", ends.substring(1)))
@@ -152,7 +150,7 @@ class LoggedSampleTest {
         assertSays(powerlaw(log, options, "--line", pattern), ExitCode.USAGE, cause);
     }
 
-    /** Each line alone is within the limit of a watch rule. */
+    /// Each line alone is within the limit of a watch rule.
     @Test
     void refusesAPatternThatIsSlowOnManyLines() throws IOException {
         String log = ("a".repeat(250) + "~").repeat(5000);

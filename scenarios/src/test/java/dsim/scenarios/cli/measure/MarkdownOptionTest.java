@@ -28,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every study prints its tables as Markdown. */
+/// Every study prints its tables as Markdown.
 class MarkdownOptionTest {
 
-    /** A user's studies. The first has an option {@code --md} of its own. */
+    /// A user's studies. The first has an option `--md` of its own.
     @AlgorithmProvider.Names({})
     public static final class OwnStudies implements AlgorithmProvider {
 
@@ -87,7 +87,7 @@ class MarkdownOptionTest {
         Files.writeString(directory.resolve("degrees.txt"), "1\n1\n1\n1\n1\n1\n2\n2\n2\n3\n5\n9\n");
     }
 
-    /** Bully needs 6² + 6 messages, and the ring two laps of 7. A server sends 4 × 15 Gbit at 30 Mbit/s. */
+    /// Bully needs 6² + 6 messages, and the ring two laps of 7. A server sends 4 × 15 Gbit at 30 Mbit/s.
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
         elections --sizes 6                                                     ; | Bully | m² + m | 42 |

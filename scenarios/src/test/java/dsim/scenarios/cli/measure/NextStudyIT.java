@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What {@code measure alpha} advises for a student's programs. A server draws two neighbours in proportion to their degrees. */
+/// What `measure alpha` advises for a student's programs. A server draws two neighbours in proportion to their degrees.
 class NextStudyIT {
 
     private static final String SERVER = """
@@ -124,7 +124,7 @@ class NextStudyIT {
         assertTrue(command.contains("--csv a.csv --html b.html --svg c.svg"), command);
     }
 
-    /** The joins overlap, but no spacing would cure a rule that always takes the first two peers. */
+    /// The joins overlap, but no spacing would cure a rule that always takes the first two peers.
     @Test
     void hubsGetNoCommand() throws IOException {
         peers("time.sleep(1.5)", "");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The options of the advised command. A first link takes 1 s and a whole join 2 s, so the advised gap is 3 s. */
+/// The options of the advised command. A first link takes 1 s and a whole join 2 s, so the advised gap is 3 s.
 class NextStudyTest {
 
     private static final List<Joins.Times> TIMES = List.of(

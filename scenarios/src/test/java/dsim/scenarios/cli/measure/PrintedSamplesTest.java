@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Printed output gives the same fit as a plain file of the same numbers, or dsim refuses it. */
+/// Printed output gives the same fit as a plain file of the same numbers, or dsim refuses it.
 class PrintedSamplesTest {
 
     private static final int NODES = 120;
@@ -33,7 +33,7 @@ class PrintedSamplesTest {
         return (int) (2 * StrictMath.pow(NODES / (node + 1.0), 0.6));
     }
 
-    /** A form for each node, in which K stands for the node's number and V for its degree. */
+    /// A form for each node, in which K stands for the node's number and V for its degree.
     private static String rows(String form, String between) {
         return IntStream.range(0, NODES)
                 .mapToObj(
@@ -54,7 +54,7 @@ class PrintedSamplesTest {
                         .toArray(String[]::new));
     }
 
-    /** The number of values and their exponent. */
+    /// The number of values and their exponent.
     private List<Double> fit(String text, String... options) throws IOException {
         Shell.Said said = run(text, options);
         assertEquals(ExitCode.OK, said.exitCode(), said.err());
@@ -143,7 +143,7 @@ class PrintedSamplesTest {
         assertEquals(fit(rows("V K", "\n"), "--edges"), fit(rows(edge + " {'weight': 2}", "\n")));
     }
 
-    /** The ends are recognized by their common nodes, so each node is linked to the two nodes after it. */
+    /// The ends are recognized by their common nodes, so each node is linked to the two nodes after it.
     @Test
     void readsEdgesWithAWordBeforeThemAndAColonAfterThem() throws IOException {
         String edges = lines(2 * NODES, edge -> edge / 2 + " " + (edge / 2 + 1 + edge % 2));
@@ -184,7 +184,7 @@ class PrintedSamplesTest {
         assertRefused("config: {'n': 200, 'm': 2, 'seed': 1}\n" + data);
     }
 
-    /** "Frequency table" is a title above values and counts, but "frequency k" is a header above counts and values. */
+    /// "Frequency table" is a title above values and counts, but "frequency k" is a header above counts and values.
     @ParameterizedTest
     @ValueSource(strings = {"Frequency distribution:", "Sorted degrees:", "frequency k", "('count', 'k')"})
     void asksForTheValuesIfOnlyOneWordPutsTheCountsFirst(String title) throws IOException {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Nine samples cannot decide a test at the level 0.1, so every report must be the same as without a bootstrap. */
+/// Nine samples cannot decide a test at the level 0.1, so every report must be the same as without a bootstrap.
 class SmallBootstrapTest {
 
     @TempDir

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
-/** The project of {@code new algorithm broadcast} with all that the pages add to it, built without Maven. */
+/// The project of `new algorithm broadcast` with all that the pages add to it, built without Maven.
 public final class FirstAlgorithm {
 
     public static final String JAR = "broadcast/target/broadcast.jar";
@@ -24,9 +24,9 @@ public final class FirstAlgorithm {
     private static final Pattern FILE = Pattern.compile("(?s)// file: (\\S+)\n(.*)");
     private static final Pattern INSERTION = Pattern.compile("(?s)// in (\\S+), above: ([^\n]+)\n(.*)");
 
-    /** Adds {@code dsim live broadcast NODES}, which no page shows. */
+    /// Adds `dsim live broadcast NODES`, which no page shows.
     private static final ImmutableList<String> LIVE_COMMAND = ImmutableList.of("""
-        // in Broadcast.java, above: /** The messages. */
+        // in Broadcast.java, above: /// The messages.
         public record Size(@Param(value = "number of nodes", byDefault = "5", min = "2", position = 1) int nodes) {}
         """, """
         // in Broadcast.java, above: .build());
@@ -36,13 +36,13 @@ public final class FirstAlgorithm {
 
     private FirstAlgorithm() {}
 
-    /** Whether a block quotes or extends the project. */
+    /// Whether a block quotes or extends the project.
     public static boolean owns(Page.Block block) {
         return Stream.of(QUOTE, FILE, INSERTION)
                 .anyMatch(kind -> kind.matcher(block.text()).matches());
     }
 
-    /** Creates {@link #JAR} below a directory. Fails if a page misquotes the project, or adds code that does not compile. */
+    /// Creates [#JAR] below a directory. Fails if a page misquotes the project, or adds code that does not compile.
     public static Path build(Path directory) throws IOException {
         Path project = directory.resolve("broadcast");
         Path sources = project.resolve("src/main/java/broadcast");

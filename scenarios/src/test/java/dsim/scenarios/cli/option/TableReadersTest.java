@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In the tables of these tests, a tilde is a line break. */
+/// In the tables of these tests, a tilde is a line break.
 class TableReadersTest {
 
     @ParameterizedTest
@@ -143,7 +143,7 @@ class TableReadersTest {
         assertThrows(TableException.class, () -> CsvTable.clean(text.replace('~', '\n')), text);
     }
 
-    /** Fuzzing: {@code -Dfuzz.texts=N} tries more. */
+    /// Fuzzing: `-Dfuzz.texts=N` tries more.
     @Test
     @Tag("proof")
     void readsOrRefusesAnyText() {

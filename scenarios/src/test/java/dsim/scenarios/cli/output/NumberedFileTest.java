@@ -83,7 +83,7 @@ class NumberedFileTest {
         assertThrows(UsageException.class, file::report);
     }
 
-    /** The link into a missing directory stands for a full disk: the name is reserved, but writing fails. */
+    /// The link into a missing directory stands for a full disk: the name is reserved, but writing fails.
     @Test
     void leavesNoEmptyScenarioIfWritingFails() throws IOException {
         NumberedFile file = new NumberedFile(console, "found");

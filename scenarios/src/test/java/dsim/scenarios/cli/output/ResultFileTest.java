@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests which files a directory contains after an output is written or removed. */
+/// Tests which files a directory contains after an output is written or removed.
 class ResultFileTest {
 
     private final Path directory;
@@ -54,7 +54,7 @@ class ResultFileTest {
         Files.setPosixFilePermissions(directory.resolve(name), PosixFilePermissions.fromString("r--r--r--"));
     }
 
-    /** Each file as its name and content. Hidden files count too. */
+    /// Each file as its name and content. Hidden files count too.
     private List<String> files() throws IOException {
         List<String> found = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
@@ -145,7 +145,7 @@ class ResultFileTest {
         assertEquals(-1, Files.mismatch(stored, copy));
     }
 
-    /** Root can read the file and finds the run. For other users, the file may contain anything. */
+    /// Root can read the file and finds the run. For other users, the file may contain anything.
     @Test
     void neitherReplacesNorRemovesAStoredRunWithoutReadPermission() throws IOException {
         Path stored = Path.of("src/test/resources/releases/0.17.0/files/dead-peer/run.json");
@@ -184,7 +184,7 @@ class ResultFileTest {
         assertThat(files()).containsExactly("edited-old1=mine", "input=mine", "read-only=mine");
     }
 
-    /** The files with the content "abc" may go. Its SHA-256 is the first example of FIPS 180-2. */
+    /// The files with the content "abc" may go. Its SHA-256 is the first example of FIPS 180-2.
     @ParameterizedTest
     @CsvSource({"missing, false", "plain, false", "other, true", "input, true", "read-only, true", "folder, true"})
     void findsOutWhetherANameIsTaken(String name, boolean isTaken) throws IOException {

@@ -67,7 +67,7 @@ class CauseSearchTest {
                 .contains("scenario's latency"));
     }
 
-    /** The announcements to p2 and to p3 are both lost, but the check complains about p2. */
+    /// The announcements to p2 and to p3 are both lost, but the check complains about p2.
     @Test
     void prefersTheCausesOfTheReportedFailure() {
         JsonNode run = json("run bully-coordinator-collapses --seed 240 --loss 20% --crash p7@2010ms");
@@ -103,7 +103,7 @@ class CauseSearchTest {
         assertEquals(List.of("crash server"), faults(json("run two.yaml"), "others"));
     }
 
-    /** One answered client would pass the check, so the failure needs all 30 faults. */
+    /// One answered client would pass the check, so the failure needs all 30 faults.
     @Test
     void givesUpAfterTwentyRerunsAndOffersAHunt() throws IOException {
         String cuts = IntStream.rangeClosed(1, 30)
@@ -128,7 +128,7 @@ class CauseSearchTest {
                         .exitCode());
     }
 
-    /** The check fails for p1. The loss of p3's announcement would make it fail too, but for p4. */
+    /// The check fails for p1. The loss of p3's announcement would make it fail too, but for p4.
     @Test
     void prefersTheMessageThatGivesTheSameFailure() {
         JsonNode run = json("run ring-process-five-starts --loss 10% --latency 100ms --seed 207");
@@ -136,7 +136,7 @@ class CauseSearchTest {
         assertEquals(List.of("lose p8->p1 Election#1"), faults(run, "enough"));
     }
 
-    /** A check "after crash" is untested in every run without a crash, which must not excuse the loss. */
+    /// A check "after crash" is untested in every run without a crash, which must not excuse the loss.
     @Test
     void blamesTheLossIfThereWasNoLeaderToCrash() {
         JsonNode run = json(
@@ -156,7 +156,7 @@ class CauseSearchTest {
         }
     }
 
-    /** The crash waits for the first leader, and the pause delays that leader. So the crash comes earlier in the rerun. */
+    /// The crash waits for the first leader, and the pause delays that leader. So the crash comes earlier in the rerun.
     @Test
     void namesAConditionalFaultWithoutItsTime() throws IOException {
         Files.writeString(directory.resolve("when.yaml"), """
@@ -174,7 +174,7 @@ class CauseSearchTest {
                 run.get("answer").toString());
     }
 
-    /** The check fails for p1, which is cut off. The later partition is enough too, but only p3 suffers from it. */
+    /// The check fails for p1, which is cut off. The later partition is enough too, but only p3 suffers from it.
     @Test
     void prefersTheFaultThatHitsTheReportedNode() {
         JsonNode run = json("run ring-process-five-starts --partition p1@500ms --partition p3@600ms");
@@ -182,7 +182,7 @@ class CauseSearchTest {
         assertEquals(List.of("partition {blocks: [p1, all]}"), faults(run, "enough"));
     }
 
-    /** The isolated p1 leads in any case. The crash of p7 only decides that its rival is p6. */
+    /// The isolated p1 leads in any case. The crash of p7 only decides that its rival is p6.
     @Test
     void tellsHowTheRerunHasFailedIfThatDiffers() {
         JsonNode run = json("run bully-leader-crash --seed 880 --partition p1@1ms");
@@ -191,7 +191,7 @@ class CauseSearchTest {
         assertTrue(run.at("/answer/2").asString().contains("p7 (7)"));
     }
 
-    /** Without the crash of p7, the leader at 15 s would be p7. */
+    /// Without the crash of p7, the leader at 15 s would be p7.
     @ParameterizedTest
     @ValueSource(
             strings = {

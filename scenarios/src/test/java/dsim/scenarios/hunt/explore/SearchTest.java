@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Numbers of runs and orders against closed forms. An order is what each node receives in which sequence. */
+/// Numbers of runs and orders against closed forms. An order is what each node receives in which sequence.
 class SearchTest {
 
     private static final int UNBOUNDED = 99;

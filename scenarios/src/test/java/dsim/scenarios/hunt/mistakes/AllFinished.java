@@ -7,7 +7,7 @@ import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Holds when every node has emitted {@link Finished}. */
+/// Holds when every node has emitted [Finished].
 final class AllFinished implements Condition {
 
     record Finished() implements Observation {}

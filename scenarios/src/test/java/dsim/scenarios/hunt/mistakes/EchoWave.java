@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The first node counts all nodes with a wave down a binary tree. A node asks its children until they have answered. */
+/// The first node counts all nodes with a wave down a binary tree. A node asks its children until they have answered.
 final class EchoWave implements Actor<EchoWave.Message, EchoWave.Timer> {
 
     enum Bug {
@@ -95,7 +95,7 @@ final class EchoWave implements Actor<EchoWave.Message, EchoWave.Timer> {
         }
     }
 
-    /** The root finishes only with the right count. */
+    /// The root finishes only with the right count.
     private void answer() {
         if (index > 0) {
             context.send(tree.get((index - 1) / 2), new Echo(count));

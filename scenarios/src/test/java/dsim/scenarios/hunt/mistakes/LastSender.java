@@ -5,7 +5,7 @@ import dsim.actor.Address;
 import dsim.check.RoleTracker;
 import dsim.trace.TraceEvent;
 
-/** A role that changes hands all the time, and that any earlier fault may give to another node. */
+/// A role that changes hands all the time, and that any earlier fault may give to another node.
 final class LastSender implements RoleTracker {
 
     private ImmutableList<Address> holders = ImmutableList.of();

@@ -15,7 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Mutual exclusion after Ricart and Agrawala. Each node draws a ticket at its start, and enters once. */
+/// Mutual exclusion after Ricart and Agrawala. Each node draws a ticket at its start, and enters once.
 final class Mutex implements Actor<Mutex.Message, Mutex.Timer> {
 
     enum Bug {

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The first node sends numbered packets to the last node, and repeats each packet until it is acknowledged. */
+/// The first node sends numbered packets to the last node, and repeats each packet until it is acknowledged.
 final class StopAndWait implements Actor<StopAndWait.Message, StopAndWait.Timer> {
 
     enum Bug {

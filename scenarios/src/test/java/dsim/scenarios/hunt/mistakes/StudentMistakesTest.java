@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Laws about plain bugs in small protocols. The oracle is the right version of each protocol. {@code -Dhunts=20} tries more seeds. */
+/// Laws about plain bugs in small protocols. The oracle is the right version of each protocol. `-Dhunts=20` tries more
+/// seeds.
 class StudentMistakesTest {
 
     private static final int HUNTS = Integer.getInteger("hunts", 2);
@@ -74,7 +75,8 @@ class StudentMistakesTest {
         assertAll(IntStream.range(0, HUNTS).mapToObj(hunt -> () -> assertSavesOnly(mistake.bug(), failingSeed(hunt))));
     }
 
-    /** The lock fails before its first holder has left it. The wave has a fault that hits only a message of the endless exchange. */
+    /// The lock fails before its first holder has left it. The wave has a fault that hits only a message of the endless
+    /// exchange.
     @ParameterizedTest
     @CsvSource({"mutex, counts-twice, 1009", "echo-wave, endless, 46"})
     void theSavedScenarioIsNotVacuousWithoutTheBug(String protocol, String bug, int seed) throws IOException {
@@ -83,7 +85,7 @@ class StudentMistakesTest {
         assertSavesOnly(bug, seed);
     }
 
-    /** Random loss ends most exchanges of the wave. Without it, only the limit of events ends them. */
+    /// Random loss ends most exchanges of the wave. Without it, only the limit of events ends them.
     @Test
     void theSavedScenarioOfAnExchangeThatNeverEndsFailsOnlyWithTheBug() throws IOException {
         plant(new Mistake("echo-wave", "endless"));
@@ -174,7 +176,7 @@ class StudentMistakesTest {
         }
     }
 
-    /** The line that a comment marks, such as {@code Mutex.java:12}. */
+    /// The line that a comment marks, such as `Mutex.java:12`.
     private static String throwingLine(Path source) throws IOException {
         return source.getFileName() + ":"
                 + (1 + Iterables.indexOf(Files.readAllLines(source), line -> line.endsWith(" throws")));
@@ -216,7 +218,7 @@ class StudentMistakesTest {
         assertEquals(!assumption.isEmpty(), run.get("answer").toString().contains("only if " + assumption));
     }
 
-    /** Stop-and-wait promises to survive duplicates. That a bystander promises nothing is no excuse. */
+    /// Stop-and-wait promises to survive duplicates. That a bystander promises nothing is no excuse.
     @Test
     void anExceptionIsNotExcusedByAnotherAlgorithm() throws IOException {
         plant(new Mistake("stop-and-wait", "throws"));
@@ -263,7 +265,7 @@ class StudentMistakesTest {
         Files.writeString(directory.resolve("lab.yaml"), right.replace("none", mistake.bug()));
     }
 
-    /** The first failing seed among the hundred seeds of a hunt. */
+    /// The first failing seed among the hundred seeds of a hunt.
     private int failingSeed(int hunt) {
         return IntStream.rangeClosed(100 * hunt + 1, 100 * hunt + 100)
                 .filter(seed -> json("run lab.yaml --seed " + seed)

@@ -12,7 +12,7 @@ import dsim.fault.FaultKind;
 import java.time.Duration;
 import java.util.List;
 
-/** A token goes round three times. It counts its hops, and a node repeats it until the next node has acknowledged it. */
+/// A token goes round three times. It counts its hops, and a node repeats it until the next node has acknowledged it.
 final class TokenRing implements Actor<TokenRing.Message, TokenRing.Timer> {
 
     enum Bug {

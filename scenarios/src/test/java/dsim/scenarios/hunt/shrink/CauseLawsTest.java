@@ -23,7 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks the labs random questions. The oracle is a scenario file that contains only the named causes, as a user would write it. */
+/// Asks the labs random questions. The oracle is a scenario file that contains only the named causes, as a user would
+/// write it.
 class CauseLawsTest {
 
     @TempDir

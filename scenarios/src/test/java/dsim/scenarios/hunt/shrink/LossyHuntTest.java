@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** A hunt with random loss ends with a file that the correct algorithm passes, or else names the broken assumption. */
+/// A hunt with random loss ends with a file that the correct algorithm passes, or else names the broken assumption.
 class LossyHuntTest {
 
     @TempDir

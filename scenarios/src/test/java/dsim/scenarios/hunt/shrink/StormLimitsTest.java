@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When the faults of a storm begin, and how they keep to the assumptions of the algorithms. */
+/// When the faults of a storm begin, and how they keep to the assumptions of the algorithms.
 class StormLimitsTest {
 
     private static final String CHORD =
@@ -111,7 +111,7 @@ class StormLimitsTest {
                         .orElseThrow());
     }
 
-    /** The node sends its first message at 3 s, when a client asks it for an election. */
+    /// The node sends its first message at 3 s, when a client asks it for an election.
     @ParameterizedTest
     @CsvSource({"5s, 3000, 1", "500ms, 1500, 0"})
     void beginsAFaultJustAfterASendOrWhenItsWaitIsOver(String wait, long crashMillis, long requests) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** dsim accepts the values that it prints, and says at the start if it cannot use a student's input as it is. */
+/// dsim accepts the values that it prints, and says at the start if it cannot use a student's input as it is.
 class ClassInputsTest {
 
     @TempDir

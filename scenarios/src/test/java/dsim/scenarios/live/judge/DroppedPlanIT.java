@@ -31,7 +31,7 @@ class DroppedPlanIT {
         }
     }
 
-    /** An election on a ring of three costs 6 messages, so a bound of 7 fails with the request too. */
+    /// An election on a ring of three costs 6 messages, so a bound of 7 fails with the request too.
     @ParameterizedTest
     @CsvSource({"6, PASS", "7, FAIL"})
     void excusesOnlyAFailureThatTheRequestWouldPrevent(int messages, Status expected) throws EndpointException {

@@ -36,11 +36,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The law of a live class. Each node of a lab runs in a process on a machine of its own. The processes start in any order within a minute,
- * and one of them is restarted. Then no correct node is suspected, no answer warns of a fault that did not happen, and the local results
- * equal the results of the simulator, as far as they do not depend on timing.
- */
+/// The law of a live class. Each node of a lab runs in a process on a machine of its own. The processes start in any
+/// order within a minute, and one of them is restarted. Then no correct node is suspected, no answer warns of a fault
+/// that did not happen, and the local results equal the results of the simulator, as far as they do not depend on
+/// timing.
 class LiveClassLawTest {
 
     private static final int SEEDS = Integer.getInteger("class.seeds", 5);
@@ -48,7 +47,7 @@ class LiveClassLawTest {
     private static final String LEADER = "follows \\w+|considers itself the leader|knows no leader";
     private static final String RING = "has the id \\d+, the successor \\w+ and the predecessor \\w+";
 
-    /** The scenarios of the labs, each with the part of its result that does not depend on timing. */
+    /// The scenarios of the labs, each with the part of its result that does not depend on timing.
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes the functions and the sets
     enum Lab {
         UPPERCASE("uppercase-datagram-lost", phrases("got the answer '\\w+'"), "unlucky", "lucky"),
@@ -58,7 +57,8 @@ class LiveClassLawTest {
         ARBITRAGE("arbitrage-bellman-ford", phrases("found the profitable cycle [^.]+")),
         CHORD("chord-lab", phrases(RING)),
         BITCOIN("bitcoin-lab", phrases("(fetched|submitted) [^.]+")),
-        /** The overlay depends on the order of joining. The lab's rule top-half may even leave a peer without links if joins overlap. */
+        /// The overlay depends on the order of joining. The lab's rule top-half may even leave a peer without links if
+        /// joins overlap.
         GOSSIP("gossip-lab", phrases("has originated \\d+")),
         CRISTIAN("cristian-lab", correctionsRelativeTo("server")),
         CRISTIAN_WITH_DRIFT("clocks-four-production-lines", correctionsRelativeTo("master")),
@@ -75,7 +75,8 @@ class LiveClassLawTest {
         private final String scenario;
         private final Function<Map<String, String>, Object> result;
 
-        /** The clients that the lab lets give up after one attempt. As the manual advises, they start after all other nodes. */
+        /// The clients that the lab lets give up after one attempt. As the manual advises, they start after all other
+        /// nodes.
         private final Set<String> startingLast;
 
         Lab(String scenario, Function<Map<String, String>, Object> result, String... startingLast) {
@@ -85,14 +86,14 @@ class LiveClassLawTest {
         }
     }
 
-    /** The scenarios to which the law does not apply, with the reasons. */
+    /// The scenarios to which the law does not apply, with the reasons.
     private static final Map<String, String> EXEMPT = Map.of(
             "chord-paper-ring",
             "the ring begins complete and is never repaired, so all nodes have to start at once",
             "bitcoin-tampered-block",
             "it measures how far a block spreads among 50 peers, which depends on who is up at that moment");
 
-    /** Smaller groups and files, which keep the test quick. */
+    /// Smaller groups and files, which keep the test quick.
     private static List<String> smaller(Lab lab) {
         return switch (lab) {
             case CHORD -> List.of("nodes.n.count=9");
@@ -172,7 +173,7 @@ class LiveClassLawTest {
         assertEquals(simulated, lab.result.apply(Maps.transformValues(results, Classroom::localResult)), story);
     }
 
-    /** The observations with which a node blames another node. A restart is too short to make a gossip peer dead. */
+    /// The observations with which a node blames another node. A restart is too short to make a gossip peer dead.
     private static Optional<String> accusation(TraceEvent event) {
         Object subject = event.subject();
         boolean isAccusation = subject instanceof ClockObservation.Suspicion
@@ -182,10 +183,9 @@ class LiveClassLawTest {
         return isAccusation ? Optional.of(event.node().host() + ": " + subject) : Optional.empty();
     }
 
-    /**
-     * The exceptions, warnings and advice of the processes. Two of them are true, and so exempt: a new process of Raft loses its state, and a
-     * node that never probes hears nobody until the next election, which its answer calls normal.
-     */
+    /// The exceptions, warnings and advice of the processes. Two of them are true, and so exempt: a new process of Raft
+    /// loses its state, and a node that never probes hears nobody until the next election, which its answer calls
+    /// normal.
     private static List<String> complaints(Map<String, LiveResult> results) {
         List<String> complaints = new ArrayList<>();
         for (LiveResult result : results.values()) {
@@ -201,7 +201,7 @@ class LiveClassLawTest {
         return complaints;
     }
 
-    /** The local result of each node at the end of a simulation. */
+    /// The local result of each node at the end of a simulation.
     private static Map<String, String> simulate(Scenario scenario) {
         Map<String, LocalResults> results = new HashMap<>();
         for (Group group : scenario.groups()) {
@@ -214,7 +214,7 @@ class LiveClassLawTest {
 
     // ---- the parts of the results that do not depend on timing
 
-    /** The phrases of each node's result that match a pattern. */
+    /// The phrases of each node's result that match a pattern.
     private static Function<Map<String, String>, Object> phrases(String pattern) {
         return results -> new TreeMap<>(Maps.filterValues(
                 Maps.transformValues(results, result -> matches(pattern, result)), found -> !found.isEmpty()));
@@ -229,7 +229,8 @@ class LiveClassLawTest {
                 .toList();
     }
 
-    /** By how many whole seconds each clock was corrected more than one node's clock. Berkeley's average depends on the order of joining. */
+    /// By how many whole seconds each clock was corrected more than one node's clock. Berkeley's average depends on the
+    /// order of joining.
     private static Function<Map<String, String>, Object> correctionsRelativeTo(String reference) {
         return results -> new TreeMap<>(Maps.transformValues(
                 results, result -> Math.round(correction(result) - correction(results.getOrDefault(reference, "")))));
@@ -241,7 +242,8 @@ class LiveClassLawTest {
                 .sum();
     }
 
-    /** How many nodes know a leader, and how many different leaders they know. Who wins an election of Raft depends on timing. */
+    /// How many nodes know a leader, and how many different leaders they know. Who wins an election of Raft depends on
+    /// timing.
     private static Object agreement(Map<String, String> results) {
         List<String> leaders = results.values().stream()
                 .flatMap(result -> matches("(?<=follows )\\w+|\\w+(?= leads)", result).stream())

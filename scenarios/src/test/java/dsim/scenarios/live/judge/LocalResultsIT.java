@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Each process of a lab begins its answer with its own result, also after a restart. A thread stands for each process. */
+/// Each process of a lab begins its answer with its own result, also after a restart. A thread stands for each process.
 class LocalResultsIT {
 
     @TempDir

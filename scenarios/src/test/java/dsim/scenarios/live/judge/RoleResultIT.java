@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The result of a node whose algorithm declares none. */
+/// The result of a node whose algorithm declares none.
 class RoleResultIT {
 
     @TempDir

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code live run --only}, with a host on a thread in place of each process. */
+/// `live run --only`, with a host on a thread in place of each process.
 class PlacementIT {
 
     public record Config(
@@ -50,7 +50,7 @@ class PlacementIT {
 
     public record Greeted(Address by, boolean isListed) implements Observation {}
 
-    /** Greets all other nodes again and again. Its algorithm has no narrator. */
+    /// Greets all other nodes again and again. Its algorithm has no narrator.
     private record Greeter(GroupContext<Config> group, Context<Hello, Hello> context) implements Actor<Hello, Hello> {
 
         @Override
@@ -290,7 +290,7 @@ class PlacementIT {
         }
     }
 
-    /** Two laps round a ring of eight cost 16 messages, of which each node sends two. */
+    /// Two laps round a ring of eight cost 16 messages, of which each node sends two.
     @Test
     void countsItsShareOfTheElectionMessages() throws IOException {
         Addresses.write(directory, "p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8");

@@ -23,10 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The expected costs come from the textbook's formulas, and from small algorithms whose messages can be counted by reading them. */
+/// The expected costs come from the textbook's formulas, and from small algorithms whose messages can be counted by
+/// reading them.
 class CostStudyTest {
 
-    /** Nobody probes. A node that starts announces itself to all lower nodes, and repeats that after two seconds. */
+    /// Nobody probes. A node that starts announces itself to all lower nodes, and repeats that after two seconds.
     private static final String PROGRAM = """
             import socket, sys, threading, time
             me, size, word = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
@@ -89,7 +90,7 @@ class CostStudyTest {
         assertEquals(List.of(3, 3, 3), column(report, "agreed"));
     }
 
-    /** The last of 43 nodes starts at 8.4 s, after the time at which the file crashes the leader. */
+    /// The last of 43 nodes starts at 8.4 s, after the time at which the file crashes the leader.
     @ParameterizedTest
     @ValueSource(ints = {3, 42})
     void keepsTheGcdBullyBetweenItsBestAndWorstCase(int m) {
@@ -104,13 +105,13 @@ class CostStudyTest {
         }
     }
 
-    /** In the 20 s after the crash, lost probes cause further elections, which would double the median. */
+    /// In the 20 s after the crash, lost probes cause further elections, which would double the median.
     @Test
     void leavesOutFalseAlarms() {
         assertEquals(List.of(20), column(study("bully-leader-crash --sizes 4"), "messages"));
     }
 
-    /** Bully's worst case for 4 nodes is 20 messages. With either loss, some run exceeds it. */
+    /// Bully's worst case for 4 nodes is 20 messages. With either loss, some run exceeds it.
     @ParameterizedTest
     @CsvSource({"5%, false", "30%, true"})
     void keepsTheCountingRulesForTheWholeReport(String loss, boolean isMedianAbove) {
@@ -138,7 +139,7 @@ class CostStudyTest {
         assertEquals(List.of(31), column(study(late + "15s"), "messages"));
     }
 
-    /** Only a fourth node floods the others, and it starts after the crash. */
+    /// Only a fourth node floods the others, and it starts after the crash.
     @Test
     @Tag("proof")
     void stopsAnEndlessElection() throws IOException {
@@ -154,7 +155,7 @@ class CostStudyTest {
         assertTrue(report.at("/sizes/1/messages").isNull());
     }
 
-    /** The scenario would restart the leader during both elections. */
+    /// The scenario would restart the leader during both elections.
     @Test
     void countsASlowRingToItsEnd() {
         String slow = "ring-leader-crash --latency 200ms --coordinator-within 60s --initial-leader highest";
@@ -173,13 +174,15 @@ class CostStudyTest {
                 study(lossy + " --set faults[1].at=180s --set stop.at=300s").get("runs"));
     }
 
-    /** The event log has 764 election messages, then 997 quiet milliseconds, and then a false alarm after a lost answer to a probe. */
+    /// The event log has 764 election messages, then 997 quiet milliseconds, and then a false alarm after a lost answer
+    /// to a probe.
     @Test
     void leavesOutAFalseAlarmAfterALostProbe() {
         assertEquals(List.of(764), column(study("election-under-loss --sizes 16 --seeds 8..8"), "messages"));
     }
 
-    /** The event log has six election messages until all agree. The winner feigns a failure 41 ms later, and others follow for ever. */
+    /// The event log has six election messages until all agree. The winner feigns a failure 41 ms later, and others
+    /// follow for ever.
     @Test
     void takesAFeignedFailureForAFault() {
         assertEquals(
@@ -187,7 +190,8 @@ class CostStudyTest {
                 column(study("gcd-leader-crash --set nodes.p.params.feign=true --sizes 4 --seeds 1"), "messages"));
     }
 
-    /** The winner crashes 100 ms after the agreement, while the timer that it set after its announcements is still running. */
+    /// The winner crashes 100 ms after the agreement, while the timer that it set after its announcements is still
+    /// running.
     @Test
     void endsTheCountAtAFaultRightAfterTheElection() {
         String once = "gcd-leader-crash --sizes 4 --seeds 1";
@@ -200,7 +204,8 @@ class CostStudyTest {
                 study(once + " --crash leader@" + millis + "ms").get("runs"));
     }
 
-    /** Five nodes elect as if the lowest of six had never been there, and the winner also announces itself to that node. */
+    /// Five nodes elect as if the lowest of six had never been there, and the winner also announces itself to that
+    /// node.
     @Test
     void countsOnAfterAFaultDuringTheElection() {
         assertEquals(
@@ -208,7 +213,7 @@ class CostStudyTest {
                 column(study("bully-leader-crash --loss 0% --crash p1@6s --sizes 6 --seeds 1"), "messages"));
     }
 
-    /** The two laps take 160 ms, and begin at 1 s. */
+    /// The two laps take 160 ms, and begin at 1 s.
     @ParameterizedTest
     @CsvSource({"1005ms", "1105ms", "1155ms", "1500ms"})
     void countsAnElectionThatFinishesAfterTheWrittenEnd(String end) {
@@ -227,7 +232,7 @@ class CostStudyTest {
         assertTrue(report.toString().contains("never stopped electing"), report.toString());
     }
 
-    /** The last node learns the leader after 15 hops of 10 ms. */
+    /// The last node learns the leader after 15 hops of 10 ms.
     @Test
     void comparesOneElectionWithItsOwnKindAndSeveralWithNothing() {
         JsonNode ring = study("ring --sizes 8 --seeds 1");
@@ -238,7 +243,7 @@ class CostStudyTest {
         assertFalse(study("gcd-seven-join --seeds 1").toString().contains("worst case"));
     }
 
-    /** The ring sends 3m − 1 election messages. Its heartbeats contain the name of the announcement. */
+    /// The ring sends 3m − 1 election messages. Its heartbeats contain the name of the announcement.
     @ParameterizedTest
     @CsvSource({"LEADER_ELECTION, UPDATE_LEADER", "ELECTION, newLeader", "ELECTION, KING"})
     void givesTheTrueCountWithItsAdvice(String election, String announcement) throws IOException {
@@ -277,7 +282,7 @@ class CostStudyTest {
         assertEquals(List.of(133), column(study("gcd-seven-join --seeds 1"), "messages"));
     }
 
-    /** At best, one candidate asks all m other nodes, and the m − 1 live nodes answer. */
+    /// At best, one candidate asks all m other nodes, and the m − 1 live nodes answer.
     @Test
     void countsOnlyTheVotesOfRaft() {
         assertEquals(List.of(7), column(study("raft-leader-crash --sizes 4 --loss 0% --seeds 1..5"), "messagesMin"));
@@ -309,7 +314,8 @@ class CostStudyTest {
                 study("saved --sizes 9 --seeds 1..2").get("runs"));
     }
 
-    /** The latecomer starts 3 s after the crash, and tells m nodes twice. A fault between its announcements ends the count. */
+    /// The latecomer starts 3 s after the crash, and tells m nodes twice. A fault between its announcements ends the
+    /// count.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -343,7 +349,7 @@ class CostStudyTest {
         measure(arguments).assertSays(ExitCode.USAGE, hint);
     }
 
-    /** With this rule, every node seems to lead, so the crash leaves only the latecomer. */
+    /// With this rule, every node seems to lead, so the crash leaves only the latecomer.
     @Test
     void countsNothingIfTheCrashHitsSeveralLeaders() throws IOException {
         writeLab(LAB.replace("leader: $1", "leader: self"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The laws for the end of a count, over generated elections. */
+/// The laws for the end of a count, over generated elections.
 class ElectionEndTest {
     private static final int CASES = 60;
     private static final String GCD = "g: {run: gcd}, p: {run: gcd-bully, count: SIZE, params: {gcd: g}}";
@@ -37,7 +37,8 @@ class ElectionEndTest {
         "p: {run: ring, count: SIZE, start: {every: 370ms}, params: {initial-leader: highest, probe-every: 3s, answer-within: 2s}}"
     };
 
-    /** The survivors elect in three waves, with quiet seconds in between. They send no probes, and so raise no false alarms. */
+    /// The survivors elect in three waves, with quiet seconds in between. They send no probes, and so raise no false
+    /// alarms.
     private static final String WAVES = """
             me, size, transport = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
             is_tcp = transport in ("tcp", "unread")
@@ -126,7 +127,7 @@ class ElectionEndTest {
         }
     }
 
-    /** A message that dies with its connection has no event. If it stayed on its way, its election would never finish. */
+    /// A message that dies with its connection has no event. If it stayed on its way, its election would never finish.
     @Test
     void seesTheEndOfEveryMessageOverLossyTcp() {
         Random random = new Random(3);

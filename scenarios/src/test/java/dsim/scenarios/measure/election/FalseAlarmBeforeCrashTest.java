@@ -10,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 class FalseAlarmBeforeCrashTest {
 
-    /** The event log of this seed has 48 election messages before the crash, and 42 after it. */
+    /// The event log of this seed has 48 election messages before the crash, and 42 after it.
     @Test
     void theCostOfTheElectionNamesBothOccasions(@TempDir Path directory) {
         String json = Shell.in(directory)

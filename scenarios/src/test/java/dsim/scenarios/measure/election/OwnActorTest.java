@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The study measures actors that use only the public API, and declare nothing but their leader. */
+/// The study measures actors that use only the public API, and declare nothing but their leader.
 class OwnActorTest {
     record Config(
             @Param(value = "the seconds between two takeovers", byDefault = "10")
@@ -54,7 +54,8 @@ class OwnActorTest {
         record Beat() implements Unusual, Routine {}
     }
 
-    /** The k-th node takes over after md·k seconds. It then sends a claim and a heartbeat to every node, even to itself and to the dead. */
+    /// The k-th node takes over after md·k seconds. It then sends a claim and a heartbeat to every node, even to itself
+    /// and to the dead.
     private record Heir<M>(Context<M, Tick> context, long md, List<Address> nodes, M claim, M heartbeat)
             implements Actor<M, Tick> {
         @Override
@@ -116,7 +117,7 @@ class OwnActorTest {
         }
     }
 
-    /** Only its name excludes a Ping. The seventh Ping comes after the last counted message. */
+    /// Only its name excludes a Ping. The seventh Ping comes after the last counted message.
     @ParameterizedTest
     @CsvSource({"usual, 13", "marked, 7", "unusual, 7"})
     void countsTheClaimsButNoHeartbeats(String name, int ofAllTypes, @TempDir Path directory) throws IOException {
@@ -133,7 +134,7 @@ class OwnActorTest {
         assertEquals(20 - 13, row.get("seconds").asDouble());
     }
 
-    /** The second node takes over after 22 seconds, which is 9 seconds after the crash. */
+    /// The second node takes over after 22 seconds, which is 9 seconds after the crash.
     @ParameterizedTest
     @ValueSource(strings = {"--md 11", "--md=11"})
     void leavesTheOptionForMarkdownToAParameterOfThatName(String option, @TempDir Path directory) throws IOException {

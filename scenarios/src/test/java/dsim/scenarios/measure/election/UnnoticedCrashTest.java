@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The study's advice if nodes without probes hold no election after the leader's crash. */
+/// The study's advice if nodes without probes hold no election after the leader's crash.
 class UnnoticedCrashTest {
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SweepResultTest {
 
-    /** Three nodes agree on a leader, so the first check holds, the second fails, and the third waits for a crash. */
+    /// Three nodes agree on a leader, so the first check holds, the second fails, and the third waits for a crash.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         # check                                             | runs | complete | interrupted

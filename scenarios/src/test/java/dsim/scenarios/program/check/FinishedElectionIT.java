@@ -16,10 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An election whose programs exit in agreement has a winner, and only the gaps before their exit. */
+/// An election whose programs exit in agreement has a winner, and only the gaps before their exit.
 class FinishedElectionIT {
 
-    /** After the id, an argument such as {@code 1.5:3} names the leader 3 at 1.5 s. At a time without a leader, the program exits. */
+    /// After the id, an argument such as `1.5:3` names the leader 3 at 1.5 s. At a time without a leader, the program
+    /// exits.
     private static final String SCRIPTED = """
             import sys, time
             start = time.monotonic()

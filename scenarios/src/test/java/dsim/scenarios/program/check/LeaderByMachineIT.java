@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The address of a program without a {@code leader} rule names the only program on its machine that has such a rule. */
+/// The address of a program without a `leader` rule names the only program on its machine that has such a rule.
 class LeaderByMachineIT {
 
     private static final String HELPERS = "  registry: {python: helper.py, count: 2, host: '10.0.0.{n}'}\n";

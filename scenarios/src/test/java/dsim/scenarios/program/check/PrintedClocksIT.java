@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real programs for Cristian's algorithm under the check {@code clocks-within-bound}, and the advice for other labs. */
+/// Real programs for Cristian's algorithm under the check `clocks-within-bound`, and the advice for other labs.
 class PrintedClocksIT {
     private static final String SERVER = """
             import socket, sys, time
@@ -27,7 +27,7 @@ class PrintedClocksIT {
                     guest.sendall(b"%f" % now)
             """;
 
-    /** The first argument is the share of the round trip that the client adds. */
+    /// The first argument is the share of the round trip that the client adds.
     private static final String CLIENT = """
             import datetime, socket, sys, time
             for _ in range(3):
@@ -68,7 +68,7 @@ class PrintedClocksIT {
                 """.formatted(latency, server.replace("WATCH", WATCH), arguments, offset, WATCH);
     }
 
-    /** With a constant latency, the bound is 0, and only half the round trip gives the server's time. */
+    /// With a constant latency, the bound is 0, and only half the round trip gives the server's time.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             python: server.py 0, clock: {offset: -7s}             | 0.5           | 20s | 100ms       | PASS

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The fact {@code clock} and the check {@code clocks-agree}. The simulated time begins at 946,684,800 s, a midnight. */
+/// The fact `clock` and the check `clocks-agree`. The simulated time begins at 946,684,800 s, a midnight.
 class PrintedClocksTest {
     private static final String WATCH = "watch: [{line: 'is (.*)', clock: $1}]";
 
@@ -58,7 +58,7 @@ class PrintedClocksTest {
         return new TraceEvent().set(TraceEvent.Kind.OBSERVATION, 2_000_000_000L, TraceEvent.noNode(), "");
     }
 
-    /** Three slaves report to the master at 1 s, and go on with their own steps. */
+    /// Three slaves report to the master at 1 s, and go on with their own steps.
     private RunResult berkeley(String offsets, String steps, String rest) throws IOException {
         StringBuilder nodes = new StringBuilder("m: {python: p.py}");
         int number = 0;
@@ -70,10 +70,8 @@ class PrintedClocksTest {
                 "{stop: {at: 10s}, nodes: {" + nodes + "}, " + rest + "}");
     }
 
-    /**
-     * The slaves print at 2 s. With the offsets -30, 10 and 80, the average is 15 s with the master and 20 s without it.
-     * With -600 and 1500, the mirrored average is also the average without the outlier.
-     */
+    /// The slaves print at 2 s. With the offsets -30, 10 and 80, the average is 15 s with the master and 20 s without
+    /// it. With -600 and 1500, the mirrored average is also the average without the outlier.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             -30 10 80 | is 0:00:17.0 / is 0:00:17.0 / is 0:00:17.9       | PASS
@@ -150,7 +148,7 @@ class PrintedClocksTest {
                         .name());
     }
 
-    /** The machines are 0, 20, 40 and 60 s ahead, and the slaves print at 2 s. */
+    /// The machines are 0, 20, 40 and 60 s ahead, and the slaves print at 2 s.
     @ParameterizedTest
     @CsvSource({"32, 30 s, false", "02, 0 s, true", "42, 40 s, true"})
     void comparesTheAgreedTimeWithTheAverage(String second, String agreed, boolean isMissed) throws IOException {
@@ -178,7 +176,7 @@ class PrintedClocksTest {
                 .doesNotContain("average");
     }
 
-    /** The programs' invented clocks were 17 s apart, but their average is true time. */
+    /// The programs' invented clocks were 17 s apart, but their average is true time.
     @Test
     void saysOnlyWhatItHasSeenOfInventedClocksAndItsAdviceHelps() throws IOException {
         String steps = "was 23:59:52, is 0:00:03 / was 0:00:10, is 0:00:03";

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The dead peers that programs report. p3 is the only neighbour of p1 and of p2. {@link Transcripts} explains the steps. */
+/// The dead peers that programs report. p3 is the only neighbour of p1 and of p2. [Transcripts] explains the steps.
 class ProgramDeathsTest {
     private static final String LINK = "{line: 'add (.+)', link: $1}";
     private static final String UNLINK = "{line: 'drop (.+)', unlink: $1}";

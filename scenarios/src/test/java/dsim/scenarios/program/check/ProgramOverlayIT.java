@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The overlay that rules with {@code link} and {@code unlink} read from programs. */
+/// The overlay that rules with `link` and `unlink` read from programs.
 class ProgramOverlayIT {
 
     private PythonLab lab;
@@ -70,7 +70,7 @@ class ProgramOverlayIT {
         return JsonMapper.shared().readTree(said.out());
     }
 
-    /** A pattern finds all neighbours in a saved log only if their line is whole. */
+    /// A pattern finds all neighbours in a saved log only if their line is whole.
     @ParameterizedTest
     @CsvSource({"--narrate", "--narrate --brief", "--log columns"})
     void aLongLineStaysWholeOutsideATerminal(String option) throws IOException {
@@ -81,7 +81,7 @@ class ProgramOverlayIT {
                 .find());
     }
 
-    /** p1 names the others before they have started. */
+    /// p1 names the others before they have started.
     @Test
     void findsANeighbourByNameIdentityAddressOrPort() throws IOException {
         peers(8, """
@@ -142,7 +142,7 @@ class ProgramOverlayIT {
         assertEquals(6, run("mixed.yaml").at("/metrics/overlay.edges/value").asInt());
     }
 
-    /** The half graph of N = 8 peers has N²/4 links, and flooding costs 2E − (N − 1) copies for each message. */
+    /// The half graph of N = 8 peers has N²/4 links, and flooding costs 2E − (N − 1) copies for each message.
     @Test
     void measuresTheExampleAsTheoryPredicts() throws IOException {
         lab.dsim("new python lab --example gossip");
@@ -161,7 +161,7 @@ class ProgramOverlayIT {
                 1e-9);
     }
 
-    /** The example asks every 13 s, and gives up at the fourth request. p1 has started at 1 s. */
+    /// The example asks every 13 s, and gives up at the fourth request. p1 has started at 1 s.
     @Test
     void theExampleRunsUntilACrashIsReported() throws IOException {
         lab.dsim("new python lab --example gossip");
@@ -189,7 +189,7 @@ class ProgramOverlayIT {
                         .count());
     }
 
-    /** Each peer links to p1, p2 and p3. */
+    /// Each peer links to p1, p2 and p3.
     @ParameterizedTest
     @CsvSource({"0, no, hubs", "1, short tail, further apart"})
     void theStudyJudgesTheChoicesUnlessTheyArePrintedLate(int seconds, String conclusion, String reason)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The links that rules read from lines. {@link Transcripts} explains the steps. */
+/// The links that rules read from lines. [Transcripts] explains the steps.
 class ProgramOverlayTest {
 
     private final Transcripts transcripts;
@@ -33,7 +33,7 @@ class ProgramOverlayTest {
                         "overlay.edges", edges -> assertThat(edges.value()).hasValue(expected));
     }
 
-    /** Only p2 and p3 are neighbours, so no link is left when they crash. The number 4 is a degree. */
+    /// Only p2 and p3 are neighbours, so no link is left when they crash. The number 4 is a degree.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         add []                                                                                  | 7 | 0 | false

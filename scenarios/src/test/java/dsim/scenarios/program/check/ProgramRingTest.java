@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The fact {@code successor} and the check {@code successors-right}. */
+/// The fact `successor` and the check `successors-right`.
 class ProgramRingTest {
     private static final String SUCCESSORS =
             "{line: 'next (\\w+)', successor: $1}, {line: '(\\w+)>(\\w+)', successor: $2, key: $1}";
@@ -66,7 +66,7 @@ class ProgramRingTest {
                 hasFinger, Answer.in(result.sections()).sentences().toString().contains("fingers"));
     }
 
-    /** The oracle walks round the ring, one identifier at a time. */
+    /// The oracle walks round the ring, one identifier at a time.
     @ParameterizedTest
     @ValueSource(ints = {10, 16})
     void passesRightTablesAndFailsEachWrongFinger(int radix) throws IOException {
@@ -122,7 +122,7 @@ class ProgramRingTest {
                                 + " client: {python: p.py, watch: [" + SUCCESSORS + "]}}, " + FINALLY + "}"));
     }
 
-    /** The program with the id 2 shares the ring with one of dsim's own members, which has the id 20. */
+    /// The program with the id 2 shares the ring with one of dsim's own members, which has the id 20.
     @ParameterizedTest
     @CsvSource({"20, PASS", "2, FAIL"})
     void theMembersOfDsimBelongToTheRing(int successor, Status outcome) throws IOException {
@@ -134,7 +134,7 @@ class ProgramRingTest {
                                 + " own: {run: chord, params: {bits: 6, ids: [20]}}}, " + FINALLY + "}"));
     }
 
-    /** The node with the id 9 crashes at 5 s. */
+    /// The node with the id 9 crashes at 5 s.
     @ParameterizedTest
     @CsvSource({"@ 7 & next 12, PASS", "@ 7 & next 9, FAIL", "@ 7 & next 9 & @ 12 & next 12, FAIL", "-, VACUOUS"})
     void aDeadlineWaitsForTheRepair(String afterCrash, Status outcome) throws IOException {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Incomplete rules are refused, and the checks of leaders work together with faults and actors. */
+/// Incomplete rules are refused, and the checks of leaders work together with faults and actors.
 @Tag("proof")
 class ReplicaChecksIT {
 
@@ -28,7 +28,7 @@ class ReplicaChecksIT {
             """);
     }
 
-    /** Slashes separate the nodes, and commas the lines of one node. */
+    /// Slashes separate the nodes, and commas the lines of one node.
     private Shell.Said run(String rules, String check, String lines) throws IOException {
         long nodes = 1 + lines.chars().filter(each -> each == '/').count();
         return lab.run("nodes: {p: {python: 'a.py {n} \"" + lines + "\"', count: " + nodes + ", watch: [" + rules

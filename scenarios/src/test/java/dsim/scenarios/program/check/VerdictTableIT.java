@@ -15,11 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rows of {@link VerdictTableTest} with real processes, which retry, print long lines and are crashed at a line. */
+/// The rows of [VerdictTableTest] with real processes, which retry, print long lines and are crashed at a line.
 @Tag("proof")
 class VerdictTableIT {
 
-    /** Three nodes act in rounds, and go on where they were after a restart. A bug shows only in the last round of one node. */
+    /// Three nodes act in rounds, and go on where they were after a restart. A bug shows only in the last round of one
+    /// node.
     private static final String PROGRAM = """
         PADDING = "x" * 20_000
         ATTEMPTS = 3

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each property passes a correct program and no wrong program, together with each feature that it may meet. {@link Transcripts} explains the tables. */
+/// Each property passes a correct program and no wrong program, together with each feature that it may meet.
+/// [Transcripts] explains the tables.
 class VerdictTableTest {
 
     private final Transcripts transcripts;
@@ -25,7 +26,7 @@ class VerdictTableTest {
         transcripts = new Transcripts(directory);
     }
 
-    /** A property with its rules. */
+    /// A property with its rules.
     enum Row {
         AGREEMENT("always: agreement", "decide: $1"),
         SAME_ORDER("always: same-order", "deliver: $1"),
@@ -52,7 +53,7 @@ class VerdictTableTest {
         }
     }
 
-    /** A feature of the scenario or of the program. */
+    /// A feature of the scenario or of the program.
     enum Column {
         ALONE(""),
         CHAOS("chaos: {kinds: [crash, pause], faults: 3, for: 1s..2s, from: 2s, to: 15s}, "),
@@ -71,7 +72,7 @@ class VerdictTableTest {
         }
     }
 
-    /** The steps of a node in one of eight rounds. A bug shows only in the last round of one node. */
+    /// The steps of a node in one of eight rounds. A bug shows only in the last round of one node.
     private record Round(Column column, boolean isWrong, int node, int number) {
 
         String steps(Row row) {

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each test compares the states that 60 seeds leave on the disk with the states that the model allows. */
+/// Each test compares the states that 60 seeds leave on the disk with the states that the model allows.
 class DurableDiskTest {
 
     private static final long LOSS = 60_000_000_000L;
@@ -111,7 +111,7 @@ class DurableDiskTest {
                 .containsOnly("a 100", "ab 512", "ab 900");
     }
 
-    /** Returns the letters that survive, without their repetitions, and the length of the file. */
+    /// Returns the letters that survive, without their repetitions, and the length of the file.
     private static String rewriteTail(Node node, long millisBeforeLoss) throws IOException {
         Files.writeString(node.file, "a".repeat(900));
         node.step(millisBeforeLoss);

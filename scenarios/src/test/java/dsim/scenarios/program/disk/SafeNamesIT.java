@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The runtimes announce each change of names, so that a sync makes the change safe without listing the disk. */
+/// The runtimes announce each change of names, so that a sync makes the change safe without listing the disk.
 @Tag("proof")
 class SafeNamesIT {
 

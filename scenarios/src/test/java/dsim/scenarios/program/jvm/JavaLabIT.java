@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lab of {@code new java}, from its first run to its repair. */
+/// The lab of `new java`, from its first run to its repair.
 @Tag("proof")
 class JavaLabIT {
 

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Published libraries run without options for the simulator. The profile {@code proofs} copies their jars from Maven Central. */
+/// Published libraries run without options for the simulator. The profile `proofs` copies their jars from Maven
+/// Central.
 @Tag("proof")
 class JavaLibrariesIT {
 

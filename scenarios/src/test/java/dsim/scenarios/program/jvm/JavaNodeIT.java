@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The smallest run of a Java program, which shows that the runtime fits this JDK. The other tests of it are proofs. */
+/// The smallest run of a Java program, which shows that the runtime fits this JDK. The other tests of it are proofs.
 class JavaNodeIT {
 
     @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What Java programs see of the simulator, beyond what a real JVM can confirm. */
+/// What Java programs see of the simulator, beyond what a real JVM can confirm.
 @Tag("proof")
 class JavaProgramsIT {
 
@@ -203,7 +203,7 @@ class JavaProgramsIT {
                 1, "java.lang.NumberFormatException: For input string: \"x\" at Main.java:1", "Main.java:2: busy loop");
     }
 
-    /** The message is that of a JVM with {@code ulimit -n 4096}. */
+    /// The message is that of a JVM with `ulimit -n 4096`.
     @Test
     void hasALimitOfDescriptors() throws IOException {
         lab.runMain("for (int i = 0; i < 5000; i++) new ServerSocket(0).close(); System.out.println(\"closed\");"

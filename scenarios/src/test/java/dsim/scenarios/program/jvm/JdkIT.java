@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes behave the same without an image of the JDK, so no other test would notice that it is missing. */
+/// Nodes behave the same without an image of the JDK, so no other test would notice that it is missing.
 @Tag("proof")
 class JdkIT {
 

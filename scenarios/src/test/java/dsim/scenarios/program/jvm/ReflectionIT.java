@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code JavaPortabilityIT} compares the other lists of reflection, with and without the image of the JDK. */
+/// `JavaPortabilityIT` compares the other lists of reflection, with and without the image of the JDK.
 @Tag("proof")
 class ReflectionIT {
 

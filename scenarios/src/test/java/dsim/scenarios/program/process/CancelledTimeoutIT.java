@@ -10,10 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A timeout for which a program no longer waits is not pending, so it cannot excuse an open deadline. */
+/// A timeout for which a program no longer waits is not pending, so it cannot excuse an open deadline.
 class CancelledTimeoutIT {
 
-    /** The follower waits for the announcement with a first timeout, and for a later message with a second timeout. */
+    /// The follower waits for the announcement with a first timeout, and for a later message with a second timeout.
     @ParameterizedTest
     @CsvSource({"2, None, fail", "9, None, fail", "9, 8, vacuous", "9, 10, vacuous"})
     void doesNotChangeTheVerdict(String first, String second, String verdict, @TempDir Path directory)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A fault with {@code when} falls between a printed line and the next statement. */
+/// A fault with `when` falls between a printed line and the next statement.
 @Tag("proof")
 class FaultsAtLinesIT {
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A warning names the programs that wait for a typed line at the end, and have sent nothing. The run still passes. */
+/// A warning names the programs that wait for a typed line at the end, and have sent nothing. The run still passes.
 class KeyboardWaitersIT {
 
     @TempDir

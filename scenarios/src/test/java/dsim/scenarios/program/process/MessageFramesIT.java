@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Which writes of a program count as one message, and how a user names them. */
+/// Which writes of a program count as one message, and how a user names them.
 class MessageFramesIT {
 
     private static final String SCENARIO = """
@@ -34,7 +34,7 @@ class MessageFramesIT {
         lab = new PythonLab(directory);
     }
 
-    /** Sends a Python list of writes, requires that they arrive unchanged, and returns the counts by type. */
+    /// Sends a Python list of writes, requires that they arrive unchanged, and returns the counts by type.
     private Map<String, Integer> types(String writes, String keys) throws IOException {
         lab.write("data.py", "writes = " + writes);
         lab.write("server.py", """

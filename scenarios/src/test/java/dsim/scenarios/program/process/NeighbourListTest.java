@@ -31,7 +31,7 @@ class NeighbourListTest {
         assertEquals(List.of(neighbours.split(" ")), NeighbourList.split(value, Set.of("a", "b")::contains));
     }
 
-    /** An item that stays whole names no node, so the user gets a warning. */
+    /// An item that stays whole names no node, so the user gets a warning.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         (2, 3)             | (2, 3)

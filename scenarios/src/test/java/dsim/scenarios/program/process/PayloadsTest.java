@@ -32,7 +32,7 @@ class PayloadsTest {
                 type, Payloads.of(text.getBytes(StandardCharsets.UTF_8), false).type());
     }
 
-    /** Written by Python's {@code pickle} and {@code struct}. */
+    /// Written by Python's `pickle` and `struct`.
     @ParameterizedTest
     @CsvSource({
         "80049510000000000000008c08454c454354494f4e947d9486942e, ELECTION",

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The oracle is CPython, which prints each value beside its pickle. */
+/// The oracle is CPython, which prints each value beside its pickle.
 class PickledMessageIT {
 
     private static final String PROGRAM = """

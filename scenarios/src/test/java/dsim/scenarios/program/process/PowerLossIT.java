@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A power loss takes unsynced data from unchanged programs, and never takes synced data. */
+/// A power loss takes unsynced data from unchanged programs, and never takes synced data.
 class PowerLossIT {
 
     private final PythonLab lab;

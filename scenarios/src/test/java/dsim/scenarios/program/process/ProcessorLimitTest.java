@@ -36,7 +36,7 @@ class ProcessorLimitTest {
         return seconds;
     }
 
-    /** The first second is free, and the last one exceeds the limit. */
+    /// The first second is free, and the last one exceeds the limit.
     @ParameterizedTest
     @ValueSource(longs = {1000, 100, 10})
     void allowsTheSameWorkWithAnyShareOfTheProcessor(long millisPerSecond) {

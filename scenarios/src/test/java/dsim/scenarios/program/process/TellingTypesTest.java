@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The types of pickled objects, as CPython writes them, and of HTTP requests. */
+/// The types of pickled objects, as CPython writes them, and of HTTP requests.
 class TellingTypesTest {
 
     @ParameterizedTest

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Plays the steps of a {@linkplain Transcripts transcript} in the protocol of the runtimes, without any process. */
+/// Plays the steps of a [transcript][Transcripts] in the protocol of the runtimes, without any process.
 final class TranscriptProcess implements NodeProcess {
 
     private static final long POLL_NANOS = 50_000_000;
 
-    /** The steps that are left. They outlast the process, so a restart goes on at the last {@code @} that was reached. */
+    /// The steps that are left. They outlast the process, so a restart goes on at the last `@` that was reached.
     private final List<String> steps;
 
     private final Set<TranscriptProcess> lockHolders;

@@ -14,30 +14,24 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Feeds written lines and messages to the rules of {@code watch}. Everything except the processes is real, and a run takes
- * milliseconds.
- *
- * <p>In a transcript, {@code " / "} separates the nodes of the group {@code p}. The first step of a node happens at 1 s. A comma
- * leads to the next second unless it follows a backslash, and {@code &} joins the steps of one moment.
- * A step is a printed line, or one of these:
- *
- * <ul>
- *   <li>{@code a.log LINE} writes to a file, and {@code buffer a.log} opens a file as Java does.
- *   <li>{@code > TEXT} and {@code > 0xDIGITS} send a datagram to p1. Node n has the port 6000 + n.
- *   <li>{@code @ SECONDS} waits until that time, {@code nap SECONDS} sleeps, and {@code stall SECONDS} is a thread switch.
- *   <li>{@code lock} and {@code unlock} use a lock that all nodes share.
- *   <li>{@code exit STATUS} ends the process, and {@code -} does nothing.
- * </ul>
- */
+/// Feeds written lines and messages to the rules of `watch`. Everything except the processes is real, and a run takes
+/// milliseconds.
+///
+/// In a transcript, `" / "` separates the nodes of the group `p`. The first step of a node happens at 1 s. A comma
+/// leads to the next second unless it follows a backslash, and `&` joins the steps of one moment. A step is a printed
+/// line, or one of these:
+///
+/// - `a.log LINE` writes to a file, and `buffer a.log` opens a file as Java does.
+/// - `> TEXT` and `> 0xDIGITS` send a datagram to p1. Node n has the port 6000 + n.
+/// - `@ SECONDS` waits until that time, `nap SECONDS` sleeps, and `stall SECONDS` is a thread switch.
+/// - `lock` and `unlock` use a lock that all nodes share.
+/// - `exit STATUS` ends the process, and `-` does nothing.
 public record Transcripts(Path directory) {
 
-    /**
-     * Plays a transcript for 30 s.
-     *
-     * @param group further keys of the group
-     * @param rest further keys of the scenario
-     */
+    /// Plays a transcript for 30 s.
+    ///
+    /// @param group further keys of the group
+    /// @param rest further keys of the scenario
     public RunResult run(String transcript, String group, String rest) throws IOException {
         int count = Splitter.on(" / ").splitToList(transcript).size();
         return run(
@@ -45,7 +39,8 @@ public record Transcripts(Path directory) {
                 "{stop: {at: 30s}, nodes: {p: {python: p.py, count: " + count + ", " + group + "}}, " + rest + "}");
     }
 
-    /** Plays a transcript in a whole scenario, whose groups run {@code p.py}. The transcript lists the nodes of all groups in order. */
+    /// Plays a transcript in a whole scenario, whose groups run `p.py`. The transcript lists the nodes of all groups in
+    /// order.
     public RunResult run(String transcript, String yaml) throws IOException {
         List<List<String>> nodes = Splitter.on(" / ")
                 .splitToStream(transcript)

@@ -32,11 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * CPython's own tests as the oracle of the shim. Each passes, skips itself, or is refused; or it fails without the simulator too;
- * or {@code differences.txt} has its reason. Every release of Python has other tests, so with another release than that of the
- * list, a module with further differences is aborted and names them. {@code -Dmodules=REGEX} selects modules.
- */
+/// CPython's own tests as the oracle of the shim. Each passes, skips itself, or is refused; or it fails without the
+/// simulator too; or `differences.txt` has its reason. Every release of Python has other tests, so with another release
+/// than that of the list, a module with further differences is aborted and names them. `-Dmodules=REGEX` selects
+/// modules.
 @Tag("proof")
 @EnabledOnOs(OS.LINUX)
 class CPythonSuiteIT {
@@ -93,7 +92,7 @@ class CPythonSuiteIT {
         assertTrue(counts.containsKey("passes"), counts.toString());
     }
 
-    /** The outcome of each test. A run that ends within a test is followed by one that begins behind it. */
+    /// The outcome of each test. A run that ends within a test is followed by one that begins behind it.
     private Map<String, String> simulate(String module) throws IOException {
         Map<String, String> outcomes = new LinkedHashMap<>();
         int before;

@@ -31,12 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * dsim's gRPC, with grpcio as its oracle. Beside each file of probes is the output that it has with grpcio, so the simulator is tested
- * on every machine. The proofs confirm that output, if the property {@code grpc.python} names a Python with grpcio and grpcio-tools.
- *
- * <p>Run each new test program with the real grpcio, and store its output in the {@code .txt} file of the same name.
- */
+/// dsim's gRPC, with grpcio as its oracle. Beside each file of probes is the output that it has with grpcio, so the
+/// simulator is tested on every machine. The proofs confirm that output, if the property `grpc.python` names a Python
+/// with grpcio and grpcio-tools.
+///
+/// Run each new test program with the real grpcio, and store its output in the `.txt` file of the same name.
 class GrpcOracleIT {
 
     private static final String PYTHON_WITH_GRPCIO = System.getProperty("grpc.python", "");

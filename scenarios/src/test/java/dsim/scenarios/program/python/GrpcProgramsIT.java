@@ -10,7 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Python programs with gRPC under faults, rules and refusals. The messages are plain bytes, so the tests need no protobuf. */
+/// Python programs with gRPC under faults, rules and refusals. The messages are plain bytes, so the tests need no
+/// protobuf.
 class GrpcProgramsIT {
 
     private static final String NODES = "nodes: {s: {python: server.py}, c: {python: client.py, start: {at: 1s}}}\n";
@@ -39,7 +40,7 @@ class GrpcProgramsIT {
                 """);
     }
 
-    /** Writes a client whose statement is in line 10. Its function {@code ask} makes a call, and then sleeps for two seconds. */
+    /// Writes a client whose statement is in line 10. Its function `ask` makes a call, and then sleeps for two seconds.
     private void client(String statement) throws IOException {
         lab.write("client.py", """
                 import grpc

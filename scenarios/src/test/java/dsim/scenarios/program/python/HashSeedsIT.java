@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Which Python processes of a run have the same {@code hash()} of a string. */
+/// Which Python processes of a run have the same `hash()` of a string.
 class HashSeedsIT {
 
     private static final String LINK = "watch: [{line: 'add (.*)', link: $1}]";
@@ -45,7 +45,7 @@ class HashSeedsIT {
         lab.write("s.yaml", "stop: {at: 3s}\nnodes: {p: {python: peer.py, count: 10, " + keys + "}}\n" + more);
     }
 
-    /** The hashes that the processes print, in the order of their starts. */
+    /// The hashes that the processes print, in the order of their starts.
     private List<String> hashes(String command) {
         Shell.Said said = lab.dsim(command + " --narrate");
         return Pattern.compile("hash (-?\\d+)")
@@ -95,7 +95,7 @@ class HashSeedsIT {
         assertThat(lab.dsim("replay saved --run-programs").exitCode()).isEqualTo(ExitCode.OK);
     }
 
-    /** The record has three peers, of which p3 crashes. Here, p1 links to a peer only if their hashes differ. */
+    /// The record has three peers, of which p3 crashes. Here, p1 links to a peer only if their hashes differ.
     @ParameterizedTest
     @CsvSource({"'', 1", "' --set nodes.p.hash=shared', 0"})
     void measureAlphaGivesAnOldRecordTheNewDefault(String options, int links) throws IOException {

@@ -49,7 +49,7 @@ class HashSeedsTest {
                 .toList();
     }
 
-    /** The hash seed 0 would switch Python's random hashes off. */
+    /// The hash seed 0 would switch Python's random hashes off.
     @ParameterizedTest
     @ValueSource(ints = {2, 7, 8, 12})
     void givesEachNodeAndEightRestartsAHashSeedThatNobodyElseHas(int count) {
@@ -65,7 +65,7 @@ class HashSeedsTest {
         }
     }
 
-    /** Stored runs of the old editions replay only with this order. */
+    /// Stored runs of the old editions replay only with this order.
     @Test
     void letsEightHashSeedsTakeTurnsInAnOldEdition() {
         List<ProgramNode> nodes = nodes(10, "hash: own, edition: 7");
@@ -78,7 +78,7 @@ class HashSeedsTest {
         }
     }
 
-    /** Three quarters of 2,400 MiB are 1,800 MiB, which is 18 MiB for each of 100 nodes. */
+    /// Three quarters of 2,400 MiB are 1,800 MiB, which is 18 MiB for each of 100 nodes.
     @Test
     void leavesAQuarterOfTheMemoryFree() {
         HashSeeds.requireMemory(100, 2400L << 20);
@@ -86,7 +86,7 @@ class HashSeedsTest {
         assertThrows(ProgramException.class, () -> HashSeeds.requireMemory(101, 2400L << 20));
     }
 
-    /** Two million fork servers would need 34 TiB. */
+    /// Two million fork servers would need 34 TiB.
     @Test
     void refusesNodesWhoseOwnHashSeedsCannotFitIntoTheMemory() {
         List<ProgramNode> own =

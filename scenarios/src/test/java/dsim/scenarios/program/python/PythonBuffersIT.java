@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Programs that fill the buffers of TCP. */
+/// Programs that fill the buffers of TCP.
 class PythonBuffersIT {
 
     private static final String PAIR = "nodes: {a: {python: a.py}, b: {python: b.py}}\n";
@@ -26,7 +26,7 @@ class PythonBuffersIT {
         lab = new PythonLab(directory);
     }
 
-    /** The numbers of bytes are those of Linux on loopback. */
+    /// The numbers of bytes are those of Linux on loopback.
     @ParameterizedTest
     @CsvSource({"0, 0, 4291584", "65536, 0, 271360", "65536, 65536, 269826", "1048576, 1048576, 4191336"})
     void sendAsMuchAsOnLinuxAndGoOnWhenThePeerReads(int sendOption, int receiveOption, int linux) throws IOException {

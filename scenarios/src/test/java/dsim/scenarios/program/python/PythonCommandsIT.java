@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands on scenarios and records with programs. */
+/// The commands on scenarios and records with programs.
 class PythonCommandsIT {
 
     private PythonLab lab;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A run of a program changes nothing on the real machine, and does not depend on it. */
+/// A run of a program changes nothing on the real machine, and does not depend on it.
 @EnabledOnOs(OS.LINUX)
 class PythonIsolationIT {
 
@@ -112,7 +112,7 @@ class PythonIsolationIT {
         lab.run(ALONE + "expect: [{finally: {prints: ready}}]").assertSays(0, "out.log");
     }
 
-    /** Linux is no oracle here: the second thread may block there while it has the lock of the interpreter. */
+    /// Linux is no oracle here: the second thread may block there while it has the lock of the interpreter.
     @Test
     void letsTwoThreadsWaitAtOneConnectionToADatabase() throws IOException {
         lab.write("a.py", """

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Programs among each other and with actors, under faults. What they see is what tcp(7), udp(7) and signal(7) say. */
+/// Programs among each other and with actors, under faults. What they see is what tcp(7), udp(7) and signal(7) say.
 class PythonNetworkIT {
 
     private static final String PAIR = "nodes: {a: {python: a.py}, b: {python: b.py}}\n";

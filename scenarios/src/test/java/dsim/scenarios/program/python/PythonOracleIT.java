@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shim, with Linux as its oracle. {@code DSIM_PYTHON} selects the interpreter of both sides. */
+/// The shim, with Linux as its oracle. `DSIM_PYTHON` selects the interpreter of both sides.
 @EnabledOnOs(OS.LINUX)
 class PythonOracleIT {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A single program: its clocks, input, files, checks and limits. */
+/// A single program: its clocks, input, files, checks and limits.
 class PythonProcessIT {
 
     private static final String ALONE = "nodes: {a: {python: a.py}}\n";
@@ -158,7 +158,8 @@ class PythonProcessIT {
         lab.run(ALONE).assertSays(exitCode, message);
     }
 
-    /** Each program measures two seconds in waits of a millisecond. Only the one that measures by a clock may get longer waits. */
+    /// Each program measures two seconds in waits of a millisecond. Only the one that measures by a clock may get
+    /// longer waits.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         while time.time() < end: waits += 1; poll(0.001)                         | 3 | true

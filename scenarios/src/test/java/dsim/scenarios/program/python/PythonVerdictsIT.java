@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What checks, {@code hunt} and {@code grade} say about correct and faulty programs. */
+/// What checks, `hunt` and `grade` say about correct and faulty programs.
 @Tag("proof")
 class PythonVerdictsIT {
 
@@ -64,7 +64,7 @@ class PythonVerdictsIT {
         lab.dsim("hunt s.yaml --seeds 1..20").assertSays(0);
     }
 
-    /** The loop drops all connections at the first message, and does not expect a further event in the same round. */
+    /// The loop drops all connections at the first message, and does not expect a further event in the same round.
     @Test
     void interruptAnEventLoopUntilItHasTwoEventsAtOnce() throws IOException {
         lab.write("a.py", """

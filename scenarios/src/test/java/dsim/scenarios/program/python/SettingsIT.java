@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A setting of a program is simulated, or else named when the run fails. */
+/// A setting of a program is simulated, or else named when the run fails.
 class SettingsIT {
 
     private final ProgramLab lab;
@@ -27,7 +27,8 @@ class SettingsIT {
         lab = new ProgramLab(directory);
     }
 
-    /** According to tcp(7), the option limits how long data stays unacknowledged, and overrides the count of keep-alive probes. */
+    /// According to tcp(7), the option limits how long data stays unacknowledged, and overrides the count of keep-alive
+    /// probes.
     @ParameterizedTest
     @CsvSource({"send, 'partition: {blocks: [s, c]}', 7", "send, 'power-loss: s', 7", "probe, 'power-loss: s', 5"})
     void userTimeoutEndsASilentConnection(String action, String fault, double seconds) throws IOException {
@@ -55,7 +56,7 @@ class SettingsIT {
         assertThat(ran.seconds().getFirst()).isCloseTo(seconds, within(0.3));
     }
 
-    /** On Linux, a send with a user timeout of 0.5 s fails after about 0.8 s if the peer does not read. */
+    /// On Linux, a send with a user timeout of 0.5 s fails after about 0.8 s if the peer does not read.
     @ParameterizedTest
     @CsvSource({"7, 5, TimeoutError, 1.8", "7, 0.3, sent, 1.3", "6, 5, sent, 6"})
     void userTimeoutEndsAConnectionWhosePeerDoesNotRead(int edition, String nap, String line, double seconds)
@@ -83,7 +84,7 @@ class SettingsIT {
         assertThat(ran.seconds().getFirst()).isCloseTo(seconds, within(0.2));
     }
 
-    /** On Linux, the third small write fails. */
+    /// On Linux, the third small write fails.
     @Test
     void smallWritesDoNotRestartTheUserTimeout() throws IOException {
         ProgramLab.Ran ran =
@@ -109,7 +110,7 @@ class SettingsIT {
         assertThat(ran.seconds().getFirst()).isCloseTo(4, within(0.2));
     }
 
-    /** With these options, grpcio 1.71 ends the call after 3.6 s if its peer falls silent. */
+    /// With these options, grpcio 1.71 ends the call after 3.6 s if its peer falls silent.
     @ParameterizedTest
     @CsvSource({"'pause: s', UNAVAILABLE, 4.5", "'pause: c', ended, 4.5", "'for: 2s, pause: s', ended, 21"})
     void grpcKeepAliveNoticesAFrozenPeer(String fault, String line, double seconds) throws IOException {

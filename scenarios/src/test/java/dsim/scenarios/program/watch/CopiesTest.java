@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A copy is the same line, written to another place at the same moment. {@link Transcripts} explains the tables. */
+/// A copy is the same line, written to another place at the same moment. [Transcripts] explains the tables.
 class CopiesTest {
 
     private final Transcripts transcripts;

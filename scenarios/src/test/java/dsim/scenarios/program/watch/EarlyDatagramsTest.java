@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A sender's datagram at 1 s may precede the receiver's start. Its second datagram arrives. */
+/// A sender's datagram at 1 s may precede the receiver's start. Its second datagram arrives.
 class EarlyDatagramsTest {
 
     @ParameterizedTest

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A rule that never matches gets a warning. {@link Transcripts} explains the steps. */
+/// A rule that never matches gets a warning. [Transcripts] explains the steps.
 class IdleRulesTest {
 
     private final Transcripts transcripts;
@@ -20,7 +20,7 @@ class IdleRulesTest {
         transcripts = new Transcripts(directory);
     }
 
-    /** Records contain the metric, so it still counts each group. */
+    /// Records contain the metric, so it still counts each group.
     @ParameterizedTest
     @ValueSource(ints = {1, 6, 7})
     void groupsThatShareARuleShareItsWarning(int edition) throws IOException {

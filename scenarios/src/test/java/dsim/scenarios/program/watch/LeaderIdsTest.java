@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Generated elections without a rule for {@code id}. The running node with the highest id leads, and two of five nodes crash. */
+/// Generated elections without a rule for `id`. The running node with the highest id leads, and two of five nodes
+/// crash.
 class LeaderIdsTest {
     private static final int NODES = 5;
     private static final int ELECTIONS = Integer.getInteger("plans", 12);
@@ -39,12 +40,10 @@ class LeaderIdsTest {
         transcripts = new Transcripts(directory);
     }
 
-    /**
-     * Plays three rounds, at 2 s, 6 s and 10 s. The nodes learn the result of a round at different times.
-     *
-     * @param firstCrash the earliest time of a crash, in seconds
-     * @param isCorrect if false, the followers name a crashed node in the last round
-     */
+    /// Plays three rounds, at 2 s, 6 s and 10 s. The nodes learn the result of a round at different times.
+    ///
+    /// @param firstCrash the earliest time of a crash, in seconds
+    /// @param isCorrect if false, the followers name a crashed node in the last round
     private Status outcome(List<Integer> ids, String arguments, int firstCrash, long seed, boolean isCorrect)
             throws IOException {
         Random random = new Random(seed);
@@ -80,10 +79,8 @@ class LeaderIdsTest {
                 .outcome();
     }
 
-    /**
-     * If small ids appear in no command line, dsim needs one undisturbed round. Without it, a wrong election can print exactly the lines of a
-     * correct election with the ids 1 to n.
-     */
+    /// If small ids appear in no command line, dsim needs one undisturbed round. Without it, a wrong election can print
+    /// exactly the lines of a correct election with the ids 1 to n.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             1 2 3 4 5      | ''    | 0 | true
@@ -107,7 +104,7 @@ class LeaderIdsTest {
         }
     }
 
-    /** In the last row, either p2 leads too, or the ids begin at 0. */
+    /// In the last row, either p2 leads too, or the ids begin at 0.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             is 3 / is 3 / is 3                                  | PASS
@@ -125,7 +122,7 @@ class LeaderIdsTest {
                         .outcome());
     }
 
-    /** p3 says that it leads, and p2 names its own number. Only the earlier lines can tell whether 2 means p2 or p3. */
+    /// p3 says that it leads, and p2 names its own number. Only the earlier lines can tell whether 2 means p2 or p3.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             @ 7 & is 2 / @ 7 & is 2 / is me                     | 0s | VACUOUS
@@ -145,7 +142,7 @@ class LeaderIdsTest {
         }
     }
 
-    /** The leader crashes at 5 s, and the role tells which node that is. At 7 s, the others may name a new leader. */
+    /// The leader crashes at 5 s, and the role tells which node that is. At 7 s, the others may name a new leader.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {n-1}          | is 3             | p4     | FAIL
@@ -175,7 +172,7 @@ class LeaderIdsTest {
                         .outcome());
     }
 
-    /** In the first row, p3 may have the id 2 and go on leading beside p2. In the others, a node really gives way. */
+    /// In the first row, p3 may have the id 2 and go on leading beside p2. In the others, a node really gives way.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             -, is 2, is 1 / -, is 2, is me & is 1 / is me & is 2  | VACUOUS
@@ -191,7 +188,7 @@ class LeaderIdsTest {
                         .outcome());
     }
 
-    /** A number that cannot be a port may be the id of any node. */
+    /// A number that cannot be a port may be the id of any node.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             6003, 6009 / 6003, 6009 / 6003, 6009             | FAIL
@@ -210,7 +207,7 @@ class LeaderIdsTest {
                         .outcome());
     }
 
-    /** From the start until 5 s, the nodes agree only if 309 is the id of one of them. Afterwards they do not agree. */
+    /// From the start until 5 s, the nodes agree only if 309 is the id of one of them. Afterwards they do not agree.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             finally: leader-agreed, within: 28s    | VACUOUS

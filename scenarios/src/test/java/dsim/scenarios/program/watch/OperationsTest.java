@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The lines and messages of clients become a history. {@link Transcripts} explains the tables. */
+/// The lines and messages of clients become a history. [Transcripts] explains the tables.
 class OperationsTest {
 
     private final Transcripts transcripts;
@@ -36,7 +36,7 @@ class OperationsTest {
                 "faults: [{at: 20s, for: 1s, crash: p}], expect: [{linearizable: register}]");
     }
 
-    /** The client restarts at 21 s. */
+    /// The client restarts at 21 s.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         put a, no, no, is ok, get, no, is a                          | PASS
@@ -64,7 +64,7 @@ class OperationsTest {
         assertOutcome(expected, run(steps, 6));
     }
 
-    /** The last column is the verdict of release 0.7.0, which its records need. */
+    /// The last column is the verdict of release 0.7.0, which its records need.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         put b, > b, no, get, > get, is b                      | FAIL    | FAIL

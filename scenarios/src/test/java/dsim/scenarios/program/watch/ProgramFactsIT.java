@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which facts count as evidence, and what {@code hunt} does to find a failure. Edition 2 keeps the results of release 0.3.0. */
+/// Which facts count as evidence, and what `hunt` does to find a failure. Edition 2 keeps the results of release 0.3.0.
 @Tag("proof")
 class ProgramFactsIT {
 
@@ -133,7 +133,7 @@ class ProgramFactsIT {
         lab.dsim("hunt s.yaml --seeds 1..6 --no-shrink").assertSays(1, "3 passed, 3 failed");
     }
 
-    /** The errors are those of Linux with {@code ulimit -n 1024}. */
+    /// The errors are those of Linux with `ulimit -n 1024`.
     @Test
     void aProgramHasATerminalAndALimitOfDescriptors() throws IOException {
         lab.write("a.py", """

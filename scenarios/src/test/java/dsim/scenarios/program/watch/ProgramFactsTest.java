@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which facts count as evidence, and which cause a verdict names. {@link Transcripts} explains the steps. */
+/// Which facts count as evidence, and which cause a verdict names. [Transcripts] explains the steps.
 class ProgramFactsTest {
 
     private final Transcripts transcripts;
@@ -43,7 +43,7 @@ class ProgramFactsTest {
         assertThat(result.verdicts().getFirst().explanation()).contains(cause);
     }
 
-    /** p2 has the id 20, and p1 has the id 10. p1 leads when it crashes at 4.5 s. */
+    /// p2 has the id 20, and p1 has the id 10. p1 leads when it crashes at 4.5 s.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         is 20, -, is me / is me, none, -, -, is me / is 20               | $1    | ``                               | PASS

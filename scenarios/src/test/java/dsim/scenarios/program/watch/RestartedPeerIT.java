@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** p2 and p3 greet p1 from random ports. p3 crashes at 5 s, and p1 gives up each address that has been silent for some time. */
+/// p2 and p3 greet p1 from random ports. p3 crashes at 5 s, and p1 gives up each address that has been silent for some
+/// time.
 class RestartedPeerIT {
 
     private static final String PEER = """

@@ -25,15 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The law that adding a true {@code watch} rule never turns a right verdict into a wrong one. The generator knows who leads, because it
- * writes the lines of all nodes. A vacuous verdict is neither right nor wrong.
- */
+/// The law that adding a true `watch` rule never turns a right verdict into a wrong one. The generator knows who leads,
+/// because it writes the lines of all nodes. A vacuous verdict is neither right nor wrong.
 class TrueRulesTest {
     private static final int NODES = 4;
     private static final List<String> CHECKS = List.of("finally: leader-agreed", "always: at-most-one-leader");
 
-    /** The ids of p1 to p4, and the argument from which a program learns its id. */
+    /// The ids of p1 to p4, and the argument from which a program learns its id.
     enum Ids {
         NUMBERS("{n}", "1", "2", "3", "4"),
         NUMBERS_WITHOUT_ARGUMENT("", "1", "2", "3", "4"),
@@ -57,7 +55,7 @@ class TrueRulesTest {
         }
     }
 
-    /** The rules that may be added to {@code leader: $1}. */
+    /// The rules that may be added to `leader: $1`.
     private enum Rule {
         SELF("{line: I won, leader: self}"),
         ID("{line: 'I am (.+)', id: $1}");
@@ -69,20 +67,20 @@ class TrueRulesTest {
         }
     }
 
-    /** The lines that a winner prints. */
+    /// The lines that a winner prints.
     private enum Victory {
         ONLY_CLAIM,
         CLAIM_AND_ID_AT_ONCE,
         CLAIM_AND_LATER_ID,
-        /** The first winner prints its claim, and its successors only their ids. */
+        /// The first winner prints its claim, and its successors only their ids.
         CLAIM_AT_FIRST
     }
 
-    /** The fault that hits the first leader at 5 s, and whether the checks hold afterwards. */
+    /// The fault that hits the first leader at 5 s, and whether the checks hold afterwards.
     private enum Story {
         NOTHING("", true, true),
         REPLACED("{at: 5s, crash: LEADER}", true, true),
-        /** No fault is needed: the others overlook the first leader from the start, and elect the second. */
+        /// No fault is needed: the others overlook the first leader from the start, and elect the second.
         OVERLOOKED("", false, false),
         NEVER_MISSED("{at: 5s, crash: LEADER}", false, true),
         SUCCESSOR_TELLS_NOBODY("{at: 5s, crash: LEADER}", false, true),
@@ -106,7 +104,7 @@ class TrueRulesTest {
         }
     }
 
-    /** The lines of one generated run. The first election is at 2 s. */
+    /// The lines of one generated run. The first election is at 2 s.
     private static final class Election {
         private final Ids ids;
         private final Victory victory;
@@ -138,7 +136,7 @@ class TrueRulesTest {
             }
         }
 
-        /** The first node wins, and the others learn it within half a second. */
+        /// The first node wins, and the others learn it within half a second.
         private void elect(int second, List<Integer> nodes) {
             String announcement = "Leader is " + ids.of(nodes.getFirst());
             steps.get(nodes.getFirst())
@@ -156,13 +154,13 @@ class TrueRulesTest {
             return "@ " + (second + random.nextInt(1, 50) / 100.0) + " & ";
         }
 
-        /** Whether dsim can place each id: as an address, or as a number that the first election confirms. */
+        /// Whether dsim can place each id: as an address, or as a number that the first election confirms.
         boolean isPlaced() {
             boolean isNumber = ids == Ids.NUMBERS || ids == Ids.FROM_ZERO;
             return ids == Ids.PORTS || ids == Ids.ADDRESSES || (isNumber && story != Story.OVERLOOKED);
         }
 
-        /** If the ids are other nodes' numbers, one correct election prints the same lines as {@link Story#OVERLOOKED}. */
+        /// If the ids are other nodes' numbers, one correct election prints the same lines as [Story#OVERLOOKED].
         Status verdictIfCorrect() {
             boolean hasOthersNumbers = ids == Ids.COMPUTED_FROM_ZERO || ids == Ids.REVERSED;
             return hasOthersNumbers && story != Story.REPLACED && story != Story.RETURNS ? Status.VACUOUS : Status.PASS;
@@ -213,7 +211,8 @@ class TrueRulesTest {
         }
     }
 
-    /** Counts the verdicts of 576 runs without a rule for {@code id}. They are wrong only if a winner never says that it leads. */
+    /// Counts the verdicts of 576 runs without a rule for `id`. They are wrong only if a winner never says that it
+    /// leads.
     @Test
     @Tag("proof")
     void fewVerdictsAreWrongWithoutARuleForTheId() throws IOException {

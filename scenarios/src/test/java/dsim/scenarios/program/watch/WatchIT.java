@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rules understand the usual output of programs, and a check does not pass if they have dropped something. */
+/// Rules understand the usual output of programs, and a check does not pass if they have dropped something.
 @Tag("proof")
 class WatchIT {
 
@@ -142,7 +142,7 @@ class WatchIT {
         return runJava(statements, "line: 'log (.+)'", check);
     }
 
-    /** The variable {@code text} of the two nodes differs only in its last character. */
+    /// The variable `text` of the two nodes differs only in its last character.
     private RunResult runJava(String statements, String source, String check) throws IOException {
         Files.writeString(
                 directory.resolve("P.java"),

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rules turn lines into facts, and a check passes only with enough of them. {@link Transcripts} explains the tables. */
+/// Rules turn lines into facts, and a check passes only with enough of them. [Transcripts] explains the tables.
 class WatchTest {
 
     private final Transcripts transcripts;
@@ -105,7 +105,7 @@ class WatchTest {
         assertOutcome(expected, run(steps, rules, check, ""));
     }
 
-    /** CPython wrote these pickles of 1, 2, {7}, {8} and {'a'}. The last pickle lacks its end. */
+    /// CPython wrote these pickles of 1, 2, {7}, {8} and {'a'}. The last pickle lacks its end.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         > 0x80044b012e / > 0x80044b012e                          | PASS
@@ -185,7 +185,7 @@ class WatchTest {
                         "{at: 5s, crash: leader}"));
     }
 
-    /** The node p2 is down from 5 s to 7 s, and is later paused at random. */
+    /// The node p2 is down from 5 s to 7 s, and is later paused at random.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         1  | after: start                | PASS
@@ -237,7 +237,7 @@ class WatchTest {
         assertOutcome(expected, transcripts.run(steps, key, "expect: [" + checks + "]"));
     }
 
-    /** The first node owns the port 6001, and shares its machine with the elector p1. */
+    /// The first node owns the port 6001, and shares its machine with the elector p1.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         -           | ``                             | PASS

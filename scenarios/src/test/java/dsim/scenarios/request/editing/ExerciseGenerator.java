@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Draws a lab with its inputs, and other values for the scenario that they give. */
+/// Draws a lab with its inputs, and other values for the scenario that they give.
 final class ExerciseGenerator {
 
-    /** A path of a scenario, with its present value and another value. */
+    /// A path of a scenario, with its present value and another value.
     record Change(String path, String present, String other) {
 
         @Override
@@ -35,7 +35,7 @@ final class ExerciseGenerator {
         this.random = new Rng(StreamKey.of(seed, "exercise"));
     }
 
-    /** A scenario with a list of identifiers, clocks or keys, and perhaps further inputs. */
+    /// A scenario with a list of identifiers, clocks or keys, and perhaps further inputs.
     String withLists() {
         List<Integer> ids = numbers(3 + random.below(3));
         String starter = perhaps(" --starter " + random.pick(ids));
@@ -48,12 +48,12 @@ final class ExerciseGenerator {
         };
     }
 
-    /** A lab with the example of one of its inputs. */
+    /// A lab with the example of one of its inputs.
     String withExample(Lab lab) {
         return lab.name() + " " + random.pick(lab.inputs()).usage();
     }
 
-    /** Changes one number, duration, key or node of an exported scenario. */
+    /// Changes one number, duration, key or node of an exported scenario.
     Change change(String exported) {
         Tree.Mapping scenario = YamlText.mapping(exported).orElseThrow();
         Map<String, String> values = new LinkedHashMap<>();

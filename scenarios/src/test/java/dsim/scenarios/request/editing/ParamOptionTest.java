@@ -14,7 +14,7 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** How the parameters of a configuration become the arguments and options of a command. */
+/// How the parameters of a configuration become the arguments and options of a command.
 class ParamOptionTest {
 
     public enum Pace {
@@ -22,7 +22,7 @@ class ParamOptionTest {
         VERY_FAST
     }
 
-    /** The command is {@code SERVER FILE} or {@code SERVER KEY VALUE}. */
+    /// The command is `SERVER FILE` or `SERVER KEY VALUE`.
     public record Config(
             @Param(value = "the server", byDefault = "server", position = 1)
             Address server,

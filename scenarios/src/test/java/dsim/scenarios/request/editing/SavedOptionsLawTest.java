@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Changing a saved run gives the digest and the answer of one command with the saved and the new options. */
+/// Changing a saved run gives the digest and the answer of one command with the saved and the new options.
 class SavedOptionsLawTest {
 
     private static final String PRICES = "0,USD,EUR,0.9\n0,EUR,GBP,0.9\n0,GBP,USD,1.3\n";
@@ -78,7 +78,7 @@ class SavedOptionsLawTest {
         }
     }
 
-    /** Adds one input after another. The law says nothing about an input that one command refuses. */
+    /// Adds one input after another. The law says nothing about an input that one command refuses.
     private void assertChain(String source, List<Input> inputs) {
         List<String> options = new ArrayList<>();
         String saved = source;
@@ -126,7 +126,7 @@ class SavedOptionsLawTest {
                 Files.createDirectory(directory.resolve(release)).resolve("run.json"));
     }
 
-    /** The records with "own" in their names come from a user's copy of the lab, and so have no known original. */
+    /// The records with "own" in their names come from a user's copy of the lab, and so have no known original.
     @Tag("proof")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -229,7 +229,7 @@ class SavedOptionsLawTest {
         assertTrue(Files.readString(directory.resolve("page.html")).contains(" run saved --ids 5,9,3<"));
     }
 
-    /** The clocks show 3:00, 4:00 and 2:30, and meet at 3:10. */
+    /// The clocks show 3:00, 4:00 and 2:30, and meet at 3:10.
     @Test
     void aTypedDurationIsAnOffset() {
         JsonNode round = dsim().json("run berkeley --clock 3:00,+1h,-30min").required("round");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The values that options write into a scenario. */
+/// The values that options write into a scenario.
 class ScenarioOptionsTest {
 
     private static final String CHORD = "{a: {run: chord, count: 2}, b: {run: chord, count: 2}}";
@@ -145,7 +145,7 @@ class ScenarioOptionsTest {
         assertEquals(written, FlowText.of(parameter(scenario, "p", "members")));
     }
 
-    /** The exercises of textbooks have no delay, and only {@code --latency} says otherwise. */
+    /// The exercises of textbooks have no delay, and only `--latency` says otherwise.
     @ParameterizedTest
     @CsvSource({"--loss, 1%, 0s", "--latency, 30ms, 30ms"})
     void assumesNoDelayForAListOfClocksUnlessTheUserGivesALatency(String option, String value, String latency) {
@@ -158,7 +158,7 @@ class ScenarioOptionsTest {
         assertEquals(Optional.of(latency), changed.tree().text("network", "latency"));
     }
 
-    /** Reading the list again would remove the node that the saved scenario has in addition to the listed nodes. */
+    /// Reading the list again would remove the node that the saved scenario has in addition to the listed nodes.
     @Test
     void makesTheNodesOfASavedListAgainOnlyFromTheScenarioBeforeTheOptions() {
         Edit.Given list = new Edit.Given("--clock", "3:00,3:25");

@@ -34,19 +34,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * A {@code --set} is never dropped, whether a lab's inputs are typed with it or saved first. The oracle is the same edit
- * in the exported scenario, which has no inputs.
- */
+/// A `--set` is never dropped, whether a lab's inputs are typed with it or saved first. The oracle is the same edit in
+/// the exported scenario, which has no inputs.
 class SetLawTest {
 
     private static final String PRICES = "0,USD,EUR,0.9\n0,EUR,GBP,0.9\n0,GBP,USD,1.3\n";
 
-    /** Lets every run fail, so that a sweep prints its command. */
+    /// Lets every run fail, so that a sweep prints its command.
     private static final String FAILING =
             " --set expect=[{\"at\":\"end\",\"metric\":\"messages.sent\",\"min\":1000000}]";
 
-    /** A word of a shell, whose parts may be quoted. */
+    /// A word of a shell, whose parts may be quoted.
     private static final Pattern WORD = Pattern.compile("(?:'[^']*+'|\\\\.|[^\\s'])++");
 
     @TempDir
@@ -54,7 +52,7 @@ class SetLawTest {
 
     private Commands dsim;
 
-    /** Saves an exercise as {@code saved} in a new directory, and returns the text of {@code exported.yaml}. */
+    /// Saves an exercise as `saved` in a new directory, and returns the text of `exported.yaml`.
     private String save(String exercise) throws IOException {
         dsim = new Commands(Files.createTempDirectory(root, "law"));
         Files.writeString(dsim.directory().resolve("prices.csv"), PRICES);
@@ -63,7 +61,7 @@ class SetLawTest {
         return Files.readString(dsim.directory().resolve("exported.yaml"));
     }
 
-    /** Empty if the command is refused. */
+    /// Empty if the command is refused.
     private Optional<String> digest(String arguments) {
         Shell.Said said = dsim.run("run " + arguments + " --json");
         return said.exitCode() == ExitCode.USAGE ? Optional.empty() : Optional.of(digestIn(said));
@@ -121,7 +119,7 @@ class SetLawTest {
         }
     }
 
-    /** Times of day stay the same with another latency, and added clocks inherit from the lab's last clock. */
+    /// Times of day stay the same with another latency, and added clocks inherit from the lab's last clock.
     private static String spelledOut(String exercise, String exported, Change change) {
         if (exercise.matches(".*--clock \\S*:.*") && change.path().equals("network.latency")) {
             return exercise.replaceFirst(" --latency \\S+", "") + " --latency " + change.other();
@@ -135,7 +133,7 @@ class SetLawTest {
         return "exported.yaml --set " + change + inherited;
     }
 
-    /** In one command, an index counts in the lab's own workload, and the list of keys repeats the edited request. */
+    /// In one command, an index counts in the lab's own workload, and the list of keys repeats the edited request.
     private String inEditedFile(String exercise, Change change) throws IOException {
         String[] labAndInputs = exercise.split(" ", 2);
         Tree.Mapping lab = YamlText.mapping(dsim.run("export " + labAndInputs[0] + " --format scenario")
@@ -241,7 +239,7 @@ class SetLawTest {
                 dsim.digest("run " + exercise + set), run.required("digest").asString());
     }
 
-    /** Of the four processes, 9 has crashed. With d processes above the starter, an election costs d² + n − 1 messages. */
+    /// Of the four processes, 9 has crashed. With d processes above the starter, an election costs d² + n − 1 messages.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         workload[0].node=p7                                                | 4
@@ -307,7 +305,7 @@ class SetLawTest {
         assertEquals(dsim.digest("run saved"), dsim.digest("run ring --ids 5,9,3 --set nodes.p.run=ring"));
     }
 
-    /** These commands have always run, so they get a warning instead of a refusal. */
+    /// These commands have always run, so they get a warning instead of a refusal.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ring --ids 5,9,3           | nodes.p.identity=[5,9,3]

@@ -24,7 +24,7 @@ class ClusterExecutorTest {
 
     private static final int PROCESSORS = 9;
 
-    /** One processor, and eight more once it has a task. Tasks end when all processors have one. */
+    /// One processor, and eight more once it has a task. Tasks end when all processors have one.
     private static final class Growing implements Cluster {
         private final CountDownLatch idle = new CountDownLatch(PROCESSORS);
 
@@ -66,7 +66,7 @@ class ClusterExecutorTest {
         assertEquals(PROCESSORS, results.size());
     }
 
-    /** The report finds the user's line in the stack traces of the causes. */
+    /// The report finds the user's line in the stack traces of the causes.
     @Test
     void keepsTheTextAndTheStackTraceOfAWorkersException() {
         String definition = "{stop: {at: 1s}, nodes: {p: {run: bully}}}";

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The cluster is this process, but it unpacks the programs as a worker does. */
+/// The cluster is this process, but it unpacks the programs as a worker does.
 class ConfirmationTest {
 
     @TempDir

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table of endings in checks.md. Four nodes on a ring agree after two laps, at 80 ms. Nobody notices if their leader crashes at 5 s. */
+/// The table of endings in checks.md. Four nodes on a ring agree after two laps, at 80 ms. Nobody notices if their
+/// leader crashes at 5 s.
 class EndingTest {
 
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
@@ -91,7 +92,8 @@ class EndingTest {
         }
     }
 
-    /** The second node claims the lead at 1 s, in the last event of the run. A handover may take some time, but this one never ends. */
+    /// The second node claims the lead at 1 s, in the last event of the run. A handover may take some time, but this
+    /// one never ends.
     @Test
     void twoLeadersOfAQuiescentRunOutlastTheirHandover(@TempDir Path directory) throws IOException {
         ScriptedNodes.assumePython();
@@ -115,7 +117,7 @@ class EndingTest {
         assertEquals(Status.FAIL, ScenarioRun.of(scenario).outcome());
     }
 
-    /** The line is due at 2 s, and the checker would object to any run. */
+    /// The line is due at 2 s, and the checker would object to any run.
     @Test
     void anInterruptionBlamesNoWatchRuleAndCallsNoChecker(@TempDir Path directory) throws IOException {
         ScriptedNodes.assumePython();
@@ -142,7 +144,7 @@ class EndingTest {
         assertFalse(run.warnings().toString().contains("I lead"), run.warnings().toString());
     }
 
-    /** Lets a second evaluator follow a run, and tells it another ending. */
+    /// Lets a second evaluator follow a run, and tells it another ending.
     private static List<Verdict> verdicts(Scenario scenario, Ending ending) {
         RunEvaluator evaluator = RunEvaluator.asPlanned(scenario);
         RunResult run = ScenarioRun.evaluate(scenario, evaluator.listeners().toArray(TraceSink[]::new));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A gap in the evidence leaves only those checks undecided that would have read the missing part. */
+/// A gap in the evidence leaves only those checks undecided that would have read the missing part.
 class GapsInEvidenceTest {
 
     private final Console console;

@@ -21,7 +21,7 @@ class MessageArrowsTest {
 
     private final MessageArrows arrows = new MessageArrows();
 
-    /** An event of a message from a to b. */
+    /// An event of a message from a to b.
     private void on(Kind kind, long nanos, long id, Object message) {
         boolean isAtReceiver = kind == Kind.DELIVER;
         arrows.on(new TraceEvent().set(kind, nanos, isAtReceiver ? B : A, isAtReceiver ? A : B, message, id, 0, ""));

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The story and the answer of shipped scenarios agree with their events. */
+/// The story and the answer of shipped scenarios agree with their events.
 class StoryTest {
 
     private static final int SEEDS = 5;
@@ -47,7 +47,7 @@ class StoryTest {
             Pattern.compile("no node leads for ([0-9.]+).(m?s) \\(([0-9]+) gaps?(, (?:[0-9]+ )?too short)?");
     private static final Pattern COST = Pattern.compile("elections? costs? ([0-9,]+) message");
 
-    /** Who leads when, and what elections send, from the events alone. */
+    /// Who leads when, and what elections send, from the events alone.
     private static final class Log implements TraceSink {
 
         final NavigableMap<Long, Set<String>> leaders = new TreeMap<>();
@@ -157,7 +157,8 @@ class StoryTest {
         }
     }
 
-    /** A node that the story calls leader leads until the story says otherwise, except in gaps that the answer has counted. */
+    /// A node that the story calls leader leads until the story says otherwise, except in gaps that the answer has
+    /// counted.
     private static void assertLeaders(Log log, RunResult result, boolean hasShortGaps, String context) {
         NavigableMap<Long, String> said = new TreeMap<>();
         RunReport.story(result).forEach((nanos, words) -> {
@@ -200,7 +201,7 @@ class StoryTest {
         }
     }
 
-    /** A live run sees the end of its own leader at once, but notices the end of another program's leader only later. */
+    /// A live run sees the end of its own leader at once, but notices the end of another program's leader only later.
     @ParameterizedTest
     @CsvSource({"student1, false", "2/2000000, true"})
     void saysIfAGapCountsOnlyFromWhenItWasNoticed(String leader, boolean isNoticedLate) {

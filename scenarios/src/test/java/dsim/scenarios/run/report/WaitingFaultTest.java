@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Faults with {@code when}. The oracle is the same seed without the fault. */
+/// Faults with `when`. The oracle is the same seed without the fault.
 class WaitingFaultTest {
 
     private static final String RAFT = "stop: {at: 8s}\nnodes: {n: {run: raft, count: 3}}\n";

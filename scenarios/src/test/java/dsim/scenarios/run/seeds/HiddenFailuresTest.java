@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Many passing runs do not outweigh one vacuous run that may hide a failure. */
+/// Many passing runs do not outweigh one vacuous run that may hide a failure.
 class HiddenFailuresTest {
 
     private final PythonLab lab;
@@ -17,7 +17,7 @@ class HiddenFailuresTest {
         lab = new PythonLab(directory);
     }
 
-    /** With the bug, the random faults of seed 46 leave p2 without a leader for ever. */
+    /// With the bug, the random faults of seed 46 leave p2 without a leader for ever.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         no-repeat | at: 21s, for: 10ms, pause: p1        | 1
@@ -42,10 +42,9 @@ class HiddenFailuresTest {
         lab.dsim("sweep s.yaml --seeds 31..50").assertSays(exitCode); // from the journal
     }
 
-    /**
-     * The highest id leads, and no rule tells the ids. A stubborn follower never accepts a lower leader, and follows a dead one with seed
-     * 270, which the plan alone proves. The other storms stop leaders in the instant of their election, or while a follower lags behind.
-     */
+    /// The highest id leads, and no rule tells the ids. A stubborn follower never accepts a lower leader, and follows a
+    /// dead one with seed 270, which the plan alone proves. The other storms stop leaders in the instant of their
+    /// election, or while a follower lags behind.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         3 | stubborn | sweep s.yaml --seeds 269..270                | 1

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands judge the plan apart from the random faults, and say what they have not tested. */
+/// The commands judge the plan apart from the random faults, and say what they have not tested.
 class PlannedFaultsOnlyTest {
 
     private static final String DEADLINE = "eventually leader-agreed within 6s after crash";
@@ -116,7 +116,7 @@ class PlannedFaultsOnlyTest {
         assertTrue(String.valueOf(report.get("answer")).contains("planned crash"));
     }
 
-    /** The program is late only with some seeds. The random pauses end so late that they would hide that. */
+    /// The program is late only with some seeds. The random pauses end so late that they would hide that.
     @Test
     @Tag("proof")
     void aGradeFailsTheSameSeedsWithAndWithoutRandomFaults() throws IOException, BrokenRecordException {
@@ -146,7 +146,7 @@ class PlannedFaultsOnlyTest {
         json(1, "run m-ann.yaml");
     }
 
-    /** Both programs print their line long before the storm is over, but only one prints it in time. */
+    /// Both programs print their line long before the storm is over, but only one prints it in time.
     @Test
     void aStormEarnsNoPointsForAMissedDeadline() throws IOException, BrokenRecordException {
         PythonLab.assumePython();

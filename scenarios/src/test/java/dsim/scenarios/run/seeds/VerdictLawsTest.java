@@ -38,10 +38,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The laws of verdicts beside random faults, over generated plans. The latencies are random, and the bug {@code no-repeat} shows with only
- * some seeds. {@code -Dplans=100} generates more plans.
- */
+/// The laws of verdicts beside random faults, over generated plans. The latencies are random, and the bug `no-repeat`
+/// shows with only some seeds. `-Dplans=100` generates more plans.
 class VerdictLawsTest {
     private static final int PLANS = Integer.getInteger("plans", 6);
     private static final int SEEDS = 8;
@@ -69,7 +67,7 @@ class VerdictLawsTest {
         return choices[random.nextInt(choices.length)];
     }
 
-    /** An election, and a clock with its server, which take no part in the election. */
+    /// An election, and a clock with its server, which take no part in the election.
     private static String election(String bug, String faults, String deadline) {
         return """
                 stop: {at: 50s}
@@ -90,7 +88,7 @@ class VerdictLawsTest {
                 .toList();
     }
 
-    /** For each seed, the verdict of the deadline, and what the verdict rests on. */
+    /// For each seed, the verdict of the deadline, and what the verdict rests on.
     private static List<String> verdicts(String yaml) {
         return runs(yaml).stream()
                 .map(run -> run.verdicts().getFirst())
@@ -98,7 +96,7 @@ class VerdictLawsTest {
                 .toList();
     }
 
-    /** Shortens the deadline of 10 s, so that about half of the seeds miss it. */
+    /// Shortens the deadline of 10 s, so that about half of the seeds miss it.
     private static String withMedianDeadline(String yaml) {
         List<Duration> needed = runs(yaml).stream()
                 .flatMap(run -> run.verdicts().getFirst().worstCase().stream())
@@ -120,7 +118,7 @@ class VerdictLawsTest {
                         .toList();
     }
 
-    /** Without probes, nobody notices the leader's crash, unless a random restart begins an election. */
+    /// Without probes, nobody notices the leader's crash, unless a random restart begins an election.
     @Test
     void aWrongFinalStateOfThePlanFailsWithRandomFaultsToo() throws IOException, BrokenRecordException {
         String whole = """
@@ -138,7 +136,7 @@ class VerdictLawsTest {
         assertEquals(Collections.nCopies(SEEDS, "pass"), column(report("sweep"), "verdict"));
     }
 
-    /** All ways to demand that a condition comes true. */
+    /// All ways to demand that a condition comes true.
     static Stream<String> formsOfAGoal() {
         List<String> events = List.of("", ", after: start", ", after: crash", ", after: calm");
         return Stream.concat(
@@ -147,7 +145,7 @@ class VerdictLawsTest {
                         .map(keys -> "eventually: leader-agreed" + String.join("", keys)));
     }
 
-    /** The leader crashes during the first election. Without probes, only a random restart repairs that. */
+    /// The leader crashes during the first election. Without probes, only a random restart repairs that.
     @Tag("proof")
     @ParameterizedTest
     @MethodSource("formsOfAGoal")
@@ -284,7 +282,8 @@ class VerdictLawsTest {
         }
     }
 
-    /** The returning node needs more than 1 ms to take over. A calm that waited for the written duration would begin after the run. */
+    /// The returning node needs more than 1 ms to take over. A calm that waited for the written duration would begin
+    /// after the run.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             leader   | at: 9s, restart: last-crashed                | 1ms | FAIL
@@ -302,7 +301,7 @@ class VerdictLawsTest {
         assertEquals(verdict, ScenarioRun.evaluate(Scenario.parse(yaml)).outcome());
     }
 
-    /** The nouns are those that dsim uses for its own doubts. */
+    /// The nouns are those that dsim uses for its own doubts.
     @ParameterizedTest
     @ValueSource(strings = {"deadline", "missed deadline", "ambiguous id"})
     void theNounOfACheckChangesNoVerdict(String noun) {
@@ -316,7 +315,7 @@ class VerdictLawsTest {
         }
     }
 
-    /** A run whose only check has found nothing to judge. */
+    /// A run whose only check has found nothing to judge.
     private static RunResult withoutAny(String noun, RunResult run) {
         return new RunResult(
                 run.scenario(),

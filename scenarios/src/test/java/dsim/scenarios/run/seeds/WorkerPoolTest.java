@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class WorkerPoolTest {
 
-    /** One processor becomes nine while the first task runs, and no task ends before all have begun. */
+    /// One processor becomes nine while the first task runs, and no task ends before all have begun.
     @Test
     void usesProcessorsThatJoinLate() {
         CountDownLatch running = new CountDownLatch(9);

@@ -14,7 +14,7 @@ class RunTextTest {
         assertEquals(text, RunText.time(nanos));
     }
 
-    /** A reader who types a printed time finds each event that is printed with this time, and no later event. */
+    /// A reader who types a printed time finds each event that is printed with this time, and no later event.
     @Test
     void endsAPrintedTimeWhereTheNextPrintedTimeBegins() {
         for (long millis = 0; millis < 3000; millis++) {

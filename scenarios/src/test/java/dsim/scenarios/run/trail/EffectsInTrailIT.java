@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each program or scenario plants the event that explains its failure, at a known time. */
+/// Each program or scenario plants the event that explains its failure, at a known time.
 @Tag("proof")
 class EffectsInTrailIT {
 
@@ -40,7 +40,7 @@ class EffectsInTrailIT {
         lab = new PythonLab(directory);
     }
 
-    /** The rows of the short trail. */
+    /// The rows of the short trail.
     private List<String> rows(String scenario) throws IOException {
         lab.write("s.yaml", scenario);
         Shell.Said said = lab.dsim("run s.yaml --brief");

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Ricart and Agrawala's lock with a bug: a node does not store the clock that it learns from a request. */
+/// Ricart and Agrawala's lock with a bug: a node does not store the clock that it learns from a request.
 final class ForgetfulLock implements Actor<ForgetfulLock.Message, ForgetfulLock.Timer> {
 
     public record Config() {}

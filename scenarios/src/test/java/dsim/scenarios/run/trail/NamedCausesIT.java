@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The report of a program that has not passed shows the exception, the line or the exit that is to blame. */
+/// The report of a program that has not passed shows the exception, the line or the exit that is to blame.
 class NamedCausesIT {
 
     @TempDir

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The trails of Python programs. A sender numbers its news, and hides each at the end of a long message among heartbeats. */
+/// The trails of Python programs. A sender numbers its news, and hides each at the end of a long message among
+/// heartbeats.
 @Tag("proof")
 class ProgramTrailIT {
 

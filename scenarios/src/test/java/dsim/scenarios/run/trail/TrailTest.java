@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each scenario plants the cause of its failure, so the events that the trail has to contain are known. */
+/// Each scenario plants the cause of its failure, so the events that the trail has to contain are known.
 class TrailTest {
 
     private static final String LOST_ANNOUNCEMENT = """
@@ -37,7 +37,7 @@ class TrailTest {
         expect: [{finally: block-fetched}]
         """;
 
-    /** The events of a scenario's trail, each as its kind, its node and the type of its subject. */
+    /// The events of a scenario's trail, each as its kind, its node and the type of its subject.
     private static List<String> trailOf(String scenario) {
         return new SimulatedRun(Scenario.parse(scenario))
                 .explain().trail().stream()

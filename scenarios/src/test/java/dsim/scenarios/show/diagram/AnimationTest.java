@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
-/** {@code export --format animation}. */
+/// `export --format animation`.
 class AnimationTest {
 
     @TempDir
     private Path directory;
 
-    /** The oracle is the event log. */
+    /// The oracle is the event log.
     @Test
     void movesEachMessageWithoutAScript() throws Exception {
         Shell shell = Shell.in(directory);
@@ -41,7 +41,7 @@ class AnimationTest {
         assertEquals(0, svg.getElementsByTagName("script").getLength());
     }
 
-    /** The path is that of figure 4 in the paper of Stoica et al. */
+    /// The path is that of figure 4 in the paper of Stoica et al.
     @Test
     void drawsWhatTheNodesKnow() {
         Shell shell = Shell.in(directory);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DrawnRunTest {
 
-    /** The leader is down from 2 s to 4 s and from 9 s on. Without probes, nobody takes over. */
+    /// The leader is down from 2 s to 4 s and from 9 s on. Without probes, nobody takes over.
     @ParameterizedTest
     @ValueSource(strings = {"finally: leader-agreed", "eventually: leader-agreed, after: crash, within: 6s"})
     void opensWhereTheConditionLastBecameFalse(String check) {
@@ -74,7 +74,7 @@ class DrawnRunTest {
         assertFalse(types.isRoutine("Beat", List.of(new Trail.Row(0, "", List.of(sent)))));
     }
 
-    /** Two copies of 16 MiB take 26.8 s at 10 Mbit/s. */
+    /// Two copies of 16 MiB take 26.8 s at 10 Mbit/s.
     @Test
     void theRaceEndsWhenTheServerHasSentAllCopies() {
         DrawnRun run = drawn("""

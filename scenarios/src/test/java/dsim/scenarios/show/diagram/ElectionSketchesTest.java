@@ -24,7 +24,8 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares each row of the sketches of elections with the events of the run. The id of each node is the number in its name. */
+/// Compares each row of the sketches of elections with the events of the run. The id of each node is the number in its
+/// name.
 class ElectionSketchesTest {
 
     private final List<TraceEvent> events = new ArrayList<>();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks the sketches and the pace of runs that differ from the labs' own scenarios. */
+/// Checks the sketches and the pace of runs that differ from the labs' own scenarios.
 class FilmTest {
 
     private static final long SECOND = 1_000_000_000;
@@ -68,7 +68,7 @@ class FilmTest {
         return sketches;
     }
 
-    /** On a slow network, a peer's own message waits while the messages of other peers come and go. */
+    /// On a slow network, a peer's own message waits while the messages of other peers come and go.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             gossip-lab | 2s        | dialect: degrees, answer-within: 10s, gossip-after: 15s
@@ -112,7 +112,7 @@ class FilmTest {
         assertEquals(arrivals.size() - (firstSenders.size() - 1), duplicates);
     }
 
-    /** The messages of sixty nodes fill the steps before the last election ends. */
+    /// The messages of sixty nodes fill the steps before the last election ends.
     @Test
     void aSketchBeyondTheLastStepIsStillAHighlight() {
         run("{stop: {at: 20s}, nodes: {p: {run: bully, count: 60}}, faults: [{at: 10s, crash: p60}]}");
@@ -173,7 +173,7 @@ class FilmTest {
         assertTrue(pace.millisAt(1000 * SECOND) < 20_000);
     }
 
-    /** An image has no sketches to hurry to. In this stretch, twenty messages travel one after the other. */
+    /// An image has no sketches to hurry to. In this stretch, twenty messages travel one after the other.
     @Test
     void anExportedAnimationDoesNotHurry() {
         RunResult result = run("""

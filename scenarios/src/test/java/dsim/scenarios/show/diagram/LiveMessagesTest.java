@@ -25,7 +25,7 @@ class LiveMessagesTest {
 
     private final SpaceTimeRecorder recorder = SpaceTimeRecorder.live();
 
-    /** As on a live host, each event has an id of its own. It also serves as the time. */
+    /// As on a live host, each event has an id of its own. It also serves as the time.
     private long id;
 
     @BeforeEach
@@ -79,7 +79,7 @@ class LiveMessagesTest {
         assertEquals(List.of(4L, 2L, 3L), sendTimesOfArrivals());
     }
 
-    /** The port is p2's, but p1's equal request is older. So the first reply seems to go to p1, and arrives at p2. */
+    /// The port is p2's, but p1's equal request is older. So the first reply seems to go to p1, and arrives at p2.
     @Test
     void drawsEachReplyOnceAlthoughEqualRequestsHaveSwappedTheirCallers() {
         Address otherPort = Address.of("127.0.0.1:40002", 40002);
@@ -116,7 +116,7 @@ class LiveMessagesTest {
         recorder.on(new TraceEvent().set(Kind.CLOSE, id, node, peer));
     }
 
-    /** p1 calls p3 and gets an answer. The wire format changes both messages. Returns the times of the two sends. */
+    /// p1 calls p3 and gets an answer. The wire format changes both messages. Returns the times of the two sends.
     private List<Long> call() {
         long before = id;
         on(Kind.SEND, P1, P3, new Ping(1, P1));

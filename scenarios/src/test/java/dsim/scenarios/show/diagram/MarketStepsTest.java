@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MarketStepsTest {
 
-    /** The cycles begin at 2 s, 4 s, 6.5 s and 10 s, and last 1 s, 80 ms, 500 ms and 400 ms. Connecting takes three round trips. */
+    /// The cycles begin at 2 s, 4 s, 6.5 s and 10 s, and last 1 s, 80 ms, 500 ms and 400 ms. Connecting takes three
+    /// round trips.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             50ms  | []                                        | in time, in time, in time, in time
@@ -35,7 +36,7 @@ class MarketStepsTest {
                         Overrides.none().withSet("network.latency=" + latency).withSet("faults=" + faults)));
     }
 
-    /** The partition begins before the second cycle, and the detector restarts after the third cycle. */
+    /// The partition begins before the second cycle, and the detector restarts after the third cycle.
     @Test
     void aDetectorThatCannotConnectMissesAllFurtherCycles() {
         String faults = "faults=[{at: 3500ms, partition: [detector, all]}, {at: 6s, for: 1s, crash: detector}]";
@@ -44,7 +45,7 @@ class MarketStepsTest {
                 "in time, missed, missed, missed", outcomesWith(Overrides.none().withSet(faults)));
     }
 
-    /** The line takes 150 ms, so the last price changes at the instant of the find. */
+    /// The line takes 150 ms, so the last price changes at the instant of the find.
     @Test
     void aFindIsInTimeIfItsCycleSurvivesASimultaneousMove() {
         String script = String.join(

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One meaning has one colour, whichever state a run shows first. */
+/// One meaning has one colour, whichever state a run shows first.
 class NodeColoursTest {
 
     private static final int GREEN = 2;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Compares what the player draws of each node with the event log of the run. */
+/// Compares what the player draws of each node with the event log of the run.
 @Tag("proof")
 class PictureIT {
 
@@ -55,14 +55,14 @@ class PictureIT {
         return Chromium.open(directory, 1366, "run.html", actions);
     }
 
-    /** The pictures at even distances, in seconds. */
+    /// The pictures at even distances, in seconds.
     private JsonNode every(double seconds, int count) throws IOException, InterruptedException {
         return open("Array.from({length: " + count + "}, (_, i) => ({...drawnAt((i + 1) * " + seconds
                         + "), messages: []}))")
                 .get(0);
     }
 
-    /** The events of a node up to a picture whose kind and subject match a pattern. */
+    /// The events of a node up to a picture whose kind and subject match a pattern.
     private List<MatchResult> events(JsonNode picture, JsonNode node, String regex) {
         Pattern pattern = Pattern.compile(regex);
         return log.stream()
@@ -134,7 +134,7 @@ class PictureIT {
         assertTrue(wrong > 0);
     }
 
-    /** A member that outranks all others joins, elects and wins in one instant. */
+    /// A member that outranks all others joins, elects and wins in one instant.
     @Test
     void describesAnInstantByItsEnd() throws Exception {
         run("gcd-leader-crash");
@@ -201,7 +201,7 @@ class PictureIT {
         assertTrue(pictures.get(10).get("nodes").valueStream().noneMatch(PictureIT::isWrong));
     }
 
-    /** Figure 4 of Stoica et al. 2003. */
+    /// Figure 4 of Stoica et al. 2003.
     @Test
     void showsTheRingOfChordWithALookup() throws Exception {
         run("chord-paper-ring");
@@ -247,7 +247,7 @@ class PictureIT {
         assertEquals("90", nodes.at("/2/identifier").asString());
     }
 
-    /** The members join one by one, so each was a newcomer before the ring breaks. */
+    /// The members join one by one, so each was a newcomer before the ring breaks.
     @Test
     void drawsChordRedOnlyOnceItsRingIsBroken() throws Exception {
         Files.writeString(directory.resolve("split.yaml"), """
@@ -267,7 +267,7 @@ class PictureIT {
         assertTrue(isRed.get(158));
     }
 
-    /** The mean of 0, +25 and −10 minutes is +5. */
+    /// The mean of 0, +25 and −10 minutes is +5.
     @Test
     void showsTheErrorsOfClocksAndSaysAClickInWords() throws Exception {
         run("berkeley-three-clocks");
@@ -319,7 +319,7 @@ class PictureIT {
         assertTrue(partial > 0);
     }
 
-    /** The half graph of n peers has n² / 4 links. The crashed peer has two of them. */
+    /// The half graph of n peers has n² / 4 links. The crashed peer has two of them.
     @Test
     void drawsALinkOfGossipOnlyWhileItExists() throws Exception {
         run("gossip-classroom");
@@ -378,7 +378,7 @@ class PictureIT {
         assertTrue(texts(seen.get(0)).contains("text\tHELLO, <B>YOU</B> (ALL: [1])\ncut bytes\t0"), seen.toString());
     }
 
-    /** The client connects three times, and the numbers of the messages go on from one connection to the next. */
+    /// The client connects three times, and the numbers of the messages go on from one connection to the next.
     @Test
     void numbersTheMessagesOfLaterConnections() throws Exception {
         run("bitcoin-lab");
@@ -446,7 +446,7 @@ class PictureIT {
         }
     }
 
-    /** The daemon lists three members, and the leader announces itself from a new port, without its identity. */
+    /// The daemon lists three members, and the leader announces itself from a new port, without its identity.
     @Test
     void showsEachPartnerOfALiveRunOnce() throws Exception {
         Files.write(
@@ -462,7 +462,7 @@ class PictureIT {
         assertEquals(3, nodes.at("/0/look/pointer").asInt());
     }
 
-    /** The heartbeats exceed the limit of steps, and the two later types differ only in a digit. */
+    /// The heartbeats exceed the limit of steps, and the two later types differ only in a digit.
     @Test
     void everyTypeOfAProgramGetsAStepAmongItsHeartbeats() throws Exception {
         PythonLab.assumePython();
@@ -520,7 +520,7 @@ class PictureIT {
         assertEquals(List.of("<b>round 7"), texts(pictures.at("/2/nodes/2/written")));
     }
 
-    /** The probes, which are the most frequent type, are gone after the change. */
+    /// The probes, which are the most frequent type, are gone after the change.
     @Test
     void keepsTheColoursOfTypesWhenTheRunIsChanged() throws Exception {
         run("bully-leader-crash");
@@ -543,7 +543,7 @@ class PictureIT {
         assertTrue(texts(seen.get(0)).containsAll(texts(seen.get(1))), seen.toString());
     }
 
-    /** Chromium has no narrower window, so the page itself gets the width of a phone. */
+    /// Chromium has no narrower window, so the page itself gets the width of a phone.
     @Test
     void keepsWordsWholeAndChartsReadableOnAPhone() throws Exception {
         run("bully-leader-crash");

@@ -16,11 +16,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** For each time that a player shows, {@code replay --until} has the state of the player's last step at that time. */
+/// For each time that a player shows, `replay --until` has the state of the player's last step at that time.
 @Tag("proof")
 class PlayerAndReplayIT {
 
-    /** Takes every step, and returns by the time on the clock which nodes are down and which roles they have. */
+    /// Takes every step, and returns by the time on the clock which nodes are down and which roles they have.
     private static final String STATES = """
         (() => {
           const key = key => document.body.dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true}));
@@ -34,7 +34,7 @@ class PlayerAndReplayIT {
           return states;
         })()""";
 
-    /** In the second run, a crash lies exactly between two milliseconds. */
+    /// In the second run, a crash lies exactly between two milliseconds.
     @ParameterizedTest
     @ValueSource(strings = {"bully-leader-crash", "bully-leader-crash --nodes 3 --set faults=[] --crash p3@5062.5ms"})
     void aShownTimeLeadsToTheShownState(String run, @TempDir Path directory) throws IOException {

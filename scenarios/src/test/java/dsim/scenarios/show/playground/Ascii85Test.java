@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class Ascii85Test {
 
-    /** The texts come from Python's {@code base64.a85encode}, with {@code ~} for {@code <}, and without the short form of zeros. */
+    /// The texts come from Python's `base64.a85encode`, with `~` for `<`, and without the short form of zeros.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         4d616e20 | 9jqo^

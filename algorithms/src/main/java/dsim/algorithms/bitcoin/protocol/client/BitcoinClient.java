@@ -15,26 +15,24 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Fetches a block by its height from Bitcoin full nodes, and can submit tampered versions of it to a node.
- *
- * <p>Peers are tried in order until one delivers the block; each failure is reported with its reason. Headers are
- * checked for links, proof of work and difficulty. From peers that send no headers, the client fetches lists of block
- * hashes, which it cannot check. Each block is submitted on a connection of its own, because nodes disconnect after an
- * invalid block.
- *
- * <p>Source: the protocol of Bitcoin Core ({@code net_processing.cpp}, BIP 14, 31, 35, 61, 144), in the order that
- * Core, Knots, btcd and bcoin all accept: no request before both sides have sent {@code verack}.
- *
- * <p>Known limits: every wait has a timeout, so a malicious peer can only delay the client. It can give a false height
- * if it sends no headers, or mines a chain of its own.
- */
+/// Fetches a block by its height from Bitcoin full nodes, and can submit tampered versions of it to a node.
+///
+/// Peers are tried in order until one delivers the block; each failure is reported with its reason. Headers are checked
+/// for links, proof of work and difficulty. From peers that send no headers, the client fetches lists of block hashes,
+/// which it cannot check. Each block is submitted on a connection of its own, because nodes disconnect after an invalid
+/// block.
+///
+/// Source: the protocol of Bitcoin Core (`net_processing.cpp`, BIP 14, 31, 35, 61, 144), in the order that Core, Knots,
+/// btcd and bcoin all accept: no request before both sides have sent `verack`.
+///
+/// Known limits: every wait has a timeout, so a malicious peer can only delay the client. It can give a false height if
+/// it sends no headers, or mines a chain of its own.
 public final class BitcoinClient implements Actor<BitcoinMessage, BitcoinClient.Timer> {
 
-    /** The timers of the client's parts. */
+    /// The timers of the client's parts.
     public sealed interface Timer permits ClientTimer, Dialer.NextCall, Dialer.Accepted, Redial {}
 
-    /** Time to call the only peer again. It runs in another process, which may have been started meanwhile. */
+    /// Time to call the only peer again. It runs in another process, which may have been started meanwhile.
     record Redial(Address peer) implements Timer {}
 
     private static final Duration REDIAL_AFTER = Duration.ofSeconds(2);
@@ -43,7 +41,7 @@ public final class BitcoinClient implements Actor<BitcoinMessage, BitcoinClient.
     private final Function<Block, ImmutableList<Variant>> submissions;
     private final HostContext<BitcoinMessage, Timer> context;
 
-    /** Calls several peers side by side; empty if the client waits for each peer in turn. */
+    /// Calls several peers side by side; empty if the client waits for each peer in turn.
     private final Optional<Dialer> dialer;
 
     private Optional<PeerConnection> connection = Optional.empty();
@@ -65,16 +63,14 @@ public final class BitcoinClient implements Actor<BitcoinMessage, BitcoinClient.
                 : Optional.empty();
     }
 
-    /** Creates clients that submit what their configuration says. */
+    /// Creates clients that submit what their configuration says.
     public static ActorFactory<BitcoinMessage, Timer> factory(ClientConfig config) {
         return factory(config, block -> config.submission().offers(config.network(), block));
     }
 
-    /**
-     * Creates clients that submit other blocks.
-     *
-     * @param submissions computes the blocks to submit from the fetched one
-     */
+    /// Creates clients that submit other blocks.
+    ///
+    /// @param submissions computes the blocks to submit from the fetched one
     static ActorFactory<BitcoinMessage, Timer> factory(
             ClientConfig config, Function<Block, ImmutableList<Variant>> submissions) {
         return context -> new BitcoinClient(config, submissions, context);

@@ -13,16 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Lists of block hashes from a peer, and the part of them that continues the known chain.
- *
- * <p>A peer answers {@code getblocks} with the same message by which it announces new blocks, and may put both into
- * one. An answer is either full, or the last part of the chain. Of lists that are not full, the first and the last
- * block are fetched: a hash at either end counts only if its block links to the hash before it.
- */
+/// Lists of block hashes from a peer, and the part of them that continues the known chain.
+///
+/// A peer answers `getblocks` with the same message by which it announces new blocks, and may put both into one. An
+/// answer is either full, or the last part of the chain. Of lists that are not full, the first and the last block are
+/// fetched: a hash at either end counts only if its block links to the hash before it.
 final class BlockInventory {
 
-    /** Longer lists are ignored: an answer with a few announcements is shorter. */
+    /// Longer lists are ignored: an answer with a few announcements is shorter.
     private static final int SIZE_MAX = 2 * Inv.BLOCKS_LIMIT;
 
     private static final int PENDING_MAX = 16;
@@ -37,13 +35,13 @@ final class BlockInventory {
         }
     }
 
-    /** Adds the header of a block. Returns whether the block was requested for this. */
+    /// Adds the header of a block. Returns whether the block was requested for this.
     boolean add(BlockHeader header) {
         Hash256 hash = header.hash();
         return requested.contains(hash) && previous.putIfAbsent(hash, header.previous()) == null;
     }
 
-    /** Removes a list that continues the chain, and returns it; empty if there is none yet. */
+    /// Removes a list that continues the chain, and returns it; empty if there is none yet.
     ImmutableList<Hash256> next(Hash256 tip) {
         for (Iterator<List<Hash256>> lists = pending.iterator(); lists.hasNext(); ) {
             List<Hash256> list = lists.next();
@@ -57,7 +55,7 @@ final class BlockInventory {
         return ImmutableList.of();
     }
 
-    /** The blocks that are needed to decide about pending lists. Each is returned once. */
+    /// The blocks that are needed to decide about pending lists. Each is returned once.
     ImmutableList<Hash256> toRequest(Hash256 tip) {
         return pending.stream()
                 .flatMap(list -> unknownEnd(list, tip).stream())
@@ -65,9 +63,7 @@ final class BlockInventory {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /**
-     * Removes hashes that do not link from both ends of a list. Returns the first hash whose block is needed for that.
-     */
+    /// Removes hashes that do not link from both ends of a list. Returns the first hash whose block is needed for that.
     private Optional<Hash256> unknownEnd(List<Hash256> list, Hash256 tip) {
         while (!list.isEmpty() && list.size() != Inv.BLOCKS_LIMIT) {
             int last = list.size() - 1;

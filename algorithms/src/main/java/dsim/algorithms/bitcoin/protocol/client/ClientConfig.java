@@ -9,7 +9,7 @@ import dsim.algorithms.bitcoin.script.Payee;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Parameters of a client. */
+/// Parameters of a client.
 public record ClientConfig(
         @Param(value = "network of the block", byDefault = "main")
         BitcoinNetwork network,
@@ -50,19 +50,17 @@ public record ClientConfig(
 
         Submission submission) {
 
-    /** Student ids select one of so many heights. */
+    /// Student ids select one of so many heights.
     public static final int HEIGHTS = 10_000;
 
-    /**
-     * Checks the new payee.
-     *
-     * @throws IllegalArgumentException if it is not valid on the network
-     */
+    /// Checks the new payee.
+    ///
+    /// @throws IllegalArgumentException if it is not valid on the network
     public ClientConfig {
         Payee.parse(submission.to(), network);
     }
 
-    /** The height of the block to fetch. */
+    /// The height of the block to fetch.
     public int wantedHeight() {
         return suId.map(id -> (int) (id % HEIGHTS)).orElse(height);
     }

@@ -15,22 +15,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Finds the next peer that accepts a connection, without waiting for each dead address. The peers are called in order.
- * Each call gets a short head start, and then goes on side by side with the next call.
- *
- * <p>Source: RFC 8305, section 5. Departure: a long list shortens the head start, so that a blocked port is noticed
- * soon.
- *
- * <p>The head start is at most 250 ms. With {@code --submit}, the client calls only one peer at a time. In a live run,
- * the addresses of a name whose lookup is slow come last.
- */
+/// Finds the next peer that accepts a connection, without waiting for each dead address. The peers are called in order.
+/// Each call gets a short head start, and then goes on side by side with the next call.
+///
+/// Source: RFC 8305, section 5. Departure: a long list shortens the head start, so that a blocked port is noticed soon.
+///
+/// The head start is at most 250 ms. With `--submit`, the client calls only one peer at a time. In a live run, the
+/// addresses of a name whose lookup is slow come last.
 final class Dialer {
 
-    /** The head start of the latest call is over. */
+    /// The head start of the latest call is over.
     record NextCall() implements BitcoinClient.Timer {}
 
-    /** A peer has accepted the connection. */
+    /// A peer has accepted the connection.
     record Accepted(Address peer) implements BitcoinClient.Timer {}
 
     private static final Duration HEAD_START_MAX = Duration.ofMillis(250);
@@ -44,11 +41,9 @@ final class Dialer {
     private final Set<Address> calling = new LinkedHashSet<>();
     private boolean isSearching;
 
-    /**
-     * Creates a dialer for at least one peer.
-     *
-     * @param onResult gets the result of each {@link #search}: a connected peer, or nothing if no peer is left
-     */
+    /// Creates a dialer for at least one peer.
+    ///
+    /// @param onResult gets the result of each [#search]: a connected peer, or nothing if no peer is left
     Dialer(
             Context<BitcoinMessage, BitcoinClient.Timer> context,
             List<Address> peers,
@@ -91,10 +86,8 @@ final class Dialer {
         }
     }
 
-    /**
-     * A peer that is not needed yet would hang up on a silent client. So the next search calls it again, before all
-     * others.
-     */
+    /// A peer that is not needed yet would hang up on a silent client. So the next search calls it again, before all
+    /// others.
     private void onAccepted(Address peer) {
         calling.remove(peer);
         if (isSearching) {
@@ -114,7 +107,7 @@ final class Dialer {
         }
     }
 
-    /** Gives up the calls that are still unanswered. */
+    /// Gives up the calls that are still unanswered.
     void close() {
         calling.forEach(context::close);
         calling.clear();

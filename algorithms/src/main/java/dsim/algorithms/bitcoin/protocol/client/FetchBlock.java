@@ -26,21 +26,19 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/**
- * Fetches a block by its height: first the headers up to it, or lists of hashes from peers that send no headers, then
- * the block, then earlier blocks that contain the outputs it spends.
- */
+/// Fetches a block by its height: first the headers up to it, or lists of hashes from peers that send no headers, then
+/// the block, then earlier blocks that contain the outputs it spends.
 final class FetchBlock implements PeerTask {
 
-    /** Number of earlier blocks per request; fewer if blocks are large. */
+    /// Number of earlier blocks per request; fewer if blocks are large.
     private static final int BATCH = 128;
 
     private static final int BATCH_BYTES = 4 << 20;
 
-    /** Limit for the total size of earlier blocks. */
+    /// Limit for the total size of earlier blocks.
     private static final long EARLIER_BYTES_MAX = 64 << 20;
 
-    /** Number of blocks that a pruned node keeps at least (BIP 159). */
+    /// Number of blocks that a pruned node keeps at least (BIP 159).
     private static final int KEPT_BY_PRUNED = 288;
 
     private final Context<BitcoinMessage, BitcoinClient.Timer> context;
@@ -168,7 +166,7 @@ final class FetchBlock implements PeerTask {
         connection.await(ClientTimer.HEADERS_TIMEOUT, config.headersWithin());
     }
 
-    /** Appends the received headers to the chain. Late headers count too, as long as no list of blocks has arrived. */
+    /// Appends the received headers to the chain. Late headers count too, as long as no list of blocks has arrived.
     private void onHeaders(List<BlockHeader> headers) {
         boolean isLate = connection.isWaiting(ClientTimer.INVENTORY_TIMEOUT) && !isListed;
         if (!connection.isWaiting(ClientTimer.HEADERS_TIMEOUT) && !isLate) {
@@ -306,10 +304,7 @@ final class FetchBlock implements PeerTask {
         }
     }
 
-    /**
-     * Returns the reason why {@code received} cannot be the requested block, as far as that shows without the spent
-     * outputs.
-     */
+    /// Returns the reason why `received` cannot be the requested block, as far as that shows without the spent outputs.
     private Optional<String> errorIn(Block received) {
         Hash256 asked = chain.hashAt(wanted);
         Hash256 root = received.merkleTree().root();
@@ -386,10 +381,8 @@ final class FetchBlock implements PeerTask {
         connection.await(ClientTimer.EARLIER_BLOCKS_TIMEOUT, config.answerWithin());
     }
 
-    /**
-     * Searches the next earlier block for the spent outputs. Peers answer in the order of the request, and the
-     * transaction id proves the content of an output.
-     */
+    /// Searches the next earlier block for the spent outputs. Peers answer in the order of the request, and the
+    /// transaction id proves the content of an output.
     private void onEarlierBlock(Block received) {
         int height = searchedDownTo - 1;
         if (!received.hash().equals(chain.hashAt(height))) {

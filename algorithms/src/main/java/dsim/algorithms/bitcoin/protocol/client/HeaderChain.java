@@ -12,15 +12,13 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * The chain of a peer, from the genesis block on. Stores 32 bytes per block and the times of the last few.
- *
- * <p>Each header is checked for its link, its proof of work, and on main and signet for the target that the difficulty
- * rules require. Forging such headers costs as much work as the original ones. Hashes without headers are not checked.
- */
+/// The chain of a peer, from the genesis block on. Stores 32 bytes per block and the times of the last few.
+///
+/// Each header is checked for its link, its proof of work, and on main and signet for the target that the difficulty
+/// rules require. Forging such headers costs as much work as the original ones. Hashes without headers are not checked.
 final class HeaderChain {
 
-    /** Number of blocks with the same target. */
+    /// Number of blocks with the same target.
     private static final int PERIOD = 2016;
 
     private static final long PERIOD_SECONDS = 14L * 24 * 60 * 60;
@@ -36,7 +34,7 @@ final class HeaderChain {
     private long periodBeganAt;
     private boolean isLinked = true;
 
-    /** A chain with the genesis block only. */
+    /// A chain with the genesis block only.
     HeaderChain(BitcoinNetwork network) {
         this.network = network;
         BlockHeader genesis = network.genesis().header();
@@ -50,16 +48,14 @@ final class HeaderChain {
         return height;
     }
 
-    /** Whether all blocks are verified by their headers. */
+    /// Whether all blocks are verified by their headers.
     boolean isLinked() {
         return isLinked;
     }
 
-    /**
-     * The hash of the block at a height.
-     *
-     * @throws IndexOutOfBoundsException if the height is not between 0 and {@link #height()}
-     */
+    /// The hash of the block at a height.
+    ///
+    /// @throws IndexOutOfBoundsException if the height is not between 0 and [#height()]
     Hash256 hashAt(int at) {
         if (at < 0 || at > height) {
             throw new IndexOutOfBoundsException("height " + at + " of " + height);
@@ -67,7 +63,7 @@ final class HeaderChain {
         return new Hash256(ByteString.of(hashes, at * Hash256.SIZE, Hash256.SIZE));
     }
 
-    /** The median time of the blocks before a height, if it is still known. */
+    /// The median time of the blocks before a height, if it is still known.
     OptionalLong medianTimeBefore(int at) {
         int first = Math.max(0, at - MedianTime.BLOCKS);
         if (!isLinked || at < 1 || at > height + 1 || first <= height - LAST) {
@@ -84,7 +80,7 @@ final class HeaderChain {
         return hashAt(height);
     }
 
-    /** Appends a header. Returns an error, and does not append it, if it is not a valid successor. */
+    /// Appends a header. Returns an error, and does not append it, if it is not a valid successor.
     Optional<String> append(BlockHeader header) {
         Hash256 hash = header.hash();
         int next = height + 1;
@@ -111,7 +107,7 @@ final class HeaderChain {
         return Optional.empty();
     }
 
-    /** Appends a hash without a header. */
+    /// Appends a hash without a header.
     void appendUnverified(Hash256 hash) {
         isLinked = false;
         tip = Optional.empty();
@@ -122,7 +118,7 @@ final class HeaderChain {
         return target.isValid() && target.toNumber().compareTo(network.easiest().toNumber()) <= 0;
     }
 
-    /** The test networks allow exceptions, which are not implemented here. */
+    /// The test networks allow exceptions, which are not implemented here.
     private Optional<String> wrongTarget(BlockHeader before, BlockHeader header) {
         if (network != BitcoinNetwork.MAIN && network != BitcoinNetwork.SIGNET) {
             return Optional.empty();
@@ -139,10 +135,8 @@ final class HeaderChain {
         return retargeted(last.target(), last.time() - periodBeganAt, network.easiest());
     }
 
-    /**
-     * The target of the next period. Its time is measured from the first to the last block, which is one interval too
-     * few.
-     */
+    /// The target of the next period. Its time is measured from the first to the last block, which is one interval too
+    /// few.
     static Target retargeted(Target last, long seconds, Target easiest) {
         long took = Math.clamp(seconds, PERIOD_SECONDS / DAMPING, PERIOD_SECONDS * DAMPING);
         BigInteger required =

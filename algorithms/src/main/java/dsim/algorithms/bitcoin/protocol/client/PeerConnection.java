@@ -22,18 +22,16 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * One connection to a peer: performs the handshake, answers pings and detects failures. Everything else is up to a
- * {@link PeerTask}. After a failure, the connection ignores all events.
- */
+/// One connection to a peer: performs the handshake, answers pings and detects failures. Everything else is up to a
+/// [PeerTask]. After a failure, the connection ignores all events.
 final class PeerConnection {
 
-    /** The protocol version of the client. All node implementations accept it, and it requires no newer messages. */
+    /// The protocol version of the client. All node implementations accept it, and it requires no newer messages.
     static final int PROTOCOL = 70_015;
 
     private static final String USER_AGENT = "/dsim:0.1/";
 
-    /** Commands that the client needs. Errors in other messages are ignored. */
+    /// Commands that the client needs. Errors in other messages are ignored.
     private static final ImmutableSet<String> NEEDED =
             ImmutableSet.of("version", "verack", "headers", "inv", "block", "notfound");
 
@@ -82,7 +80,7 @@ final class PeerConnection {
         context.send(peer, message);
     }
 
-    /** Sets a timer and cancels the previous one. */
+    /// Sets a timer and cancels the previous one.
     void await(ClientTimer wait, Duration delay) {
         stopWaiting();
         waiting = Optional.of(wait);
@@ -225,7 +223,7 @@ final class PeerConnection {
         }
     }
 
-    /** The failure of a peer that has not accepted a connection. */
+    /// The failure of a peer that has not accepted a connection.
     static PeerFailed notOpened(Address peer, DisconnectReason why, Optional<DisconnectCause> cause) {
         if (cause.isPresent()) {
             return new PeerFailed(peer, Failure.UNREACHABLE, cause.get().description());
@@ -242,7 +240,7 @@ final class PeerConnection {
         return reject.map(received -> ", after " + received).orElse("");
     }
 
-    /** How a peer ended the connection, as a clause. */
+    /// How a peer ended the connection, as a clause.
     static String ended(DisconnectReason why) {
         return switch (why) {
             case RESET -> "it reset the connection";

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** The outputs of earlier blocks that a block spends, and which of them have been found. */
+/// The outputs of earlier blocks that a block spends, and which of them have been found.
 final class SpentOutputs {
 
     private final Map<Hash256, Set<Long>> missing = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class SpentOutputs {
         }
     }
 
-    /** Searches a block for missing outputs. */
+    /// Searches a block for missing outputs.
     void search(Block block, int height) {
         List<Transaction> transactions = block.transactions();
         for (int i = 0; i < transactions.size() && !areAllFound(); i++) {
@@ -60,7 +60,7 @@ final class SpentOutputs {
         }
     }
 
-    /** The number of outputs, found or not. */
+    /// The number of outputs, found or not.
     int wanted() {
         return wanted;
     }

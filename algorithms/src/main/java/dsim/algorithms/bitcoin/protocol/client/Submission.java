@@ -16,10 +16,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/**
- * The blocks that a client submits to a peer after the fetch: the fetched one, or versions of it with a redirected
- * output.
- */
+/// The blocks that a client submits to a peer after the fetch: the fetched one, or versions of it with a redirected
+/// output.
 public record Submission(
         @Param("versions of the block to submit: the original or tampered ones")
         Optional<ImmutableList<Step>> show,
@@ -42,15 +40,13 @@ public record Submission(
                 byDefault = "76a914111111111111111111111111111111111111111188ac")
         String to) {
 
-    /** Limit for mining. On regtest, two attempts are enough on average. */
+    /// Limit for mining. On regtest, two attempts are enough on average.
     public static final long TRIES_MAX = 100_000;
 
-    /**
-     * The versions to submit, in the order of {@link Step}.
-     *
-     * @param network of the block; proof of work is redone on regtest only
-     * @throws IllegalArgumentException if the block has no such transaction or output
-     */
+    /// The versions to submit, in the order of [Step].
+    ///
+    /// @param network of the block; proof of work is redone on regtest only
+    /// @throws IllegalArgumentException if the block has no such transaction or output
     ImmutableList<Variant> offers(BitcoinNetwork network, Block block) {
         if (show.isEmpty()) {
             return ImmutableList.of();
@@ -71,7 +67,7 @@ public record Submission(
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Without mining, the last version may meet its target by chance. */
+    /// Without mining, the last version may meet its target by chance.
     private static Optional<Variant> variant(Step step, Tampering tampering) {
         if (step == Step.ORIGINAL) {
             return Optional.of(new Variant(step, tampering.original()));

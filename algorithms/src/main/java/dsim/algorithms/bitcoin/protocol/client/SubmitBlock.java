@@ -35,17 +35,13 @@ import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/**
- * Submits a block to a peer and observes the reaction: {@code reject}, a disconnect, an announcement of the block, or
- * nothing. A ping after the block shows when the peer has processed it. Then the client requests the block back, to see
- * whether the peer stored it.
- */
+/// Submits a block to a peer and observes the reaction: `reject`, a disconnect, an announcement of the block, or
+/// nothing. A ping after the block shows when the peer has processed it. Then the client requests the block back, to
+/// see whether the peer stored it.
 final class SubmitBlock implements PeerTask {
 
-    /**
-     * After the last pong, the client waits for this fraction of the timeout: some nodes answer a ping before they have
-     * processed the block.
-     */
+    /// After the last pong, the client waits for this fraction of the timeout: some nodes answer a ping before they
+    /// have processed the block.
     private static final int SETTLING_PART = 5;
 
     private final Context<BitcoinMessage, BitcoinClient.Timer> context;
@@ -80,7 +76,7 @@ final class SubmitBlock implements PeerTask {
         this.hash = offer.block().hash();
     }
 
-    /** Some nodes accept blocks only from peers that offer blocks with witnesses. */
+    /// Some nodes accept blocks only from peers that offer blocks with witnesses.
     @Override
     public long services() {
         return Version.SERVES_BLOCKS | Version.SERVES_WITNESSES;
@@ -107,7 +103,7 @@ final class SubmitBlock implements PeerTask {
         }
     }
 
-    /** These nodes treat an unrequested block as misbehavior. */
+    /// These nodes treat an unrequested block as misbehavior.
     private boolean requiresAnnouncement(Version theirs) {
         String program = theirs.userAgent().toLowerCase(Locale.ROOT);
         return program.contains("bcoin")
@@ -177,7 +173,7 @@ final class SubmitBlock implements PeerTask {
         }
     }
 
-    /** The first pong shows that the block was processed, the second one that the request for it was. */
+    /// The first pong shows that the block was processed, the second one that the request for it was.
     private void onPong(long nonce) {
         if (awaited.isEmpty() || awaited.getAsLong() != nonce) {
             return;

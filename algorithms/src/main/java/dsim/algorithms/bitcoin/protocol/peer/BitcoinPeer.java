@@ -37,28 +37,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * A full node: serves the blocks of a real chain, validates and relays new blocks, and emulates a node implementation.
- *
- * <p>Two nodes first exchange {@code version} and {@code verack}. When a peer announces an unknown block with
- * {@code inv}, the node asks for the headers, and requests the blocks with {@code getdata}. It validates each block,
- * and announces a new best block to all its peers. {@link BlockServer} answers their requests. {@link Sessions} keeps
- * the connections, and {@link MisbehaviorResponder} deals with peers that break the rules.
- *
- * <p>Source: the observed behavior of four node implementations, see {@link NodeProfile} and {@link Misbehavior};
- * elsewhere the behavior of Bitcoin Core. Departures: there are no transactions outside of blocks.
- *
- * <p>Peers may be malicious. The memory that one of them can occupy is limited (connections, blocks, requests, bans),
- * and so is the answer to one request.
- *
- * <p>The node does not support encryption (BIP 324), and it answers a request for a compact block with the whole block.
- * It accepts up to 256 connections, keeps up to 2,000 received blocks or 64 MiB, and sends at most 16 MiB in one
- * answer.
- *
- * <p>The Bitcoin programs bitcoinj 0.17.1 and bcoin 1.0.2 can download all main-network blocks that dsim's node serves.
- * To do the same with Bitcoin Knots 29.4.3, start Knots with {@code -minimumchainwork=00}, and dsim with
- * {@code --family knots}.
- */
+/// A full node: serves the blocks of a real chain, validates and relays new blocks, and emulates a node implementation.
+///
+/// Two nodes first exchange `version` and `verack`. When a peer announces an unknown block with `inv`, the node asks
+/// for the headers, and requests the blocks with `getdata`. It validates each block, and announces a new best block to
+/// all its peers. [BlockServer] answers their requests. [Sessions] keeps the connections, and [MisbehaviorResponder]
+/// deals with peers that break the rules.
+///
+/// Source: the observed behavior of four node implementations, see [NodeProfile] and [Misbehavior]; elsewhere the
+/// behavior of Bitcoin Core. Departures: there are no transactions outside of blocks.
+///
+/// Peers may be malicious. The memory that one of them can occupy is limited (connections, blocks, requests, bans), and
+/// so is the answer to one request.
+///
+/// The node does not support encryption (BIP 324), and it answers a request for a compact block with the whole block.
+/// It accepts up to 256 connections, keeps up to 2,000 received blocks or 64 MiB, and sends at most 16 MiB in one
+/// answer.
+///
+/// The Bitcoin programs bitcoinj 0.17.1 and bcoin 1.0.2 can download all main-network blocks that dsim's node serves.
+/// To do the same with Bitcoin Knots 29.4.3, start Knots with `-minimumchainwork=00`, and dsim with `--family knots`.
 public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
 
     private static final Duration BLOCKS_WITHIN = Duration.ofSeconds(60);
@@ -90,11 +87,9 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
         this.responder = new MisbehaviorResponder(config, tree, sessions, greetings, context);
     }
 
-    /**
-     * Creates the nodes of a group, which share their initial chain.
-     *
-     * @param group the addresses of the group, in order
-     */
+    /// Creates the nodes of a group, which share their initial chain.
+    ///
+    /// @param group the addresses of the group, in order
     public static ActorFactory<BitcoinMessage, PeerTimer> factory(PeerConfig config, ImmutableList<Address> group) {
         KnownChain chain = config.chain();
         return context -> new BitcoinPeer(config, chain, neighbours(config, group, context), context);
@@ -197,7 +192,7 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
         }
     }
 
-    /** Asks a peer which blocks follow this node's best chain. */
+    /// Asks a peer which blocks follow this node's best chain.
     private void requestMore(Session session) {
         session.send(
                 profile.requestsHeadersFirst()
@@ -233,7 +228,7 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
         request(session, wanted);
     }
 
-    /** Whether a block is unknown and not requested yet. */
+    /// Whether a block is unknown and not requested yet.
     private boolean isWanted(Hash256 hash) {
         return !tree.has(hash) && !tree.isInvalid(hash) && !sessions.isRequested(hash);
     }
@@ -302,7 +297,7 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
         }
     }
 
-    /** Announces a block to all peers. For the peer that delivered the block, this confirms that it was accepted. */
+    /// Announces a block to all peers. For the peer that delivered the block, this confirms that it was accepted.
     private void announce(Hash256 hash) {
         for (Session session : sessions.ready()) {
             context.emit(new BlockAnnounced(session.peer, hash));
@@ -338,15 +333,13 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
         sessions.disconnect(peer);
     }
 
-    /** Asks the other peers for the blocks that a lost peer has not sent. */
+    /// Asks the other peers for the blocks that a lost peer has not sent.
     private void onRequestsLost() {
         sessions.ready().forEach(this::requestMore);
     }
 
-    /**
-     * Returns the peers that this node calls. Random links lead only to earlier nodes, so every node is connected to
-     * the first node, at least indirectly.
-     */
+    /// Returns the peers that this node calls. Random links lead only to earlier nodes, so every node is connected to
+    /// the first node, at least indirectly.
     private static ImmutableList<Address> neighbours(
             PeerConfig config, ImmutableList<Address> group, Context<BitcoinMessage, PeerTimer> context) {
         int index = Math.max(0, group.indexOf(context.self()));

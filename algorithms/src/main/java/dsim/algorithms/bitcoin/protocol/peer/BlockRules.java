@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** The consensus rules, checked in the order of a node implementation. */
+/// The consensus rules, checked in the order of a node implementation.
 final class BlockRules {
 
     private static final ImmutableMap<Rule, Misbehavior> MISBEHAVIORS = ImmutableMap.<Rule, Misbehavior>builder()
@@ -32,7 +32,7 @@ final class BlockRules {
             .put(Rule.SCRIPTS, Misbehavior.SCRIPTS)
             .buildOrThrow();
 
-    /** Rules that concern a block alone, in the order of nodes that check its content first, and of the others. */
+    /// Rules that concern a block alone, in the order of nodes that check its content first, and of the others.
     private static final ImmutableList<Rule> CONTENT_FIRST = ImmutableList.of(
             Rule.MERKLE_ROOT, Rule.WITNESS_COMMITMENT, Rule.PROOF_OF_WORK, Rule.HEADER_TIME, Rule.SIZE_AND_FORM);
 
@@ -50,20 +50,18 @@ final class BlockRules {
         this.blockRules = profile.checksContentFirst() ? CONTENT_FIRST : WORK_FIRST;
     }
 
-    /**
-     * Checks a block without its spent outputs. Returns the first error.
-     *
-     * @param height of the block, if known
-     * @param previous the previous header, if known
-     * @param medianTime of the previous blocks, if known
-     */
+    /// Checks a block without its spent outputs. Returns the first error.
+    ///
+    /// @param height of the block, if known
+    /// @param previous the previous header, if known
+    /// @param medianTime of the previous blocks, if known
     Optional<Verdict.Rejected> checkBlock(
             Block block, OptionalInt height, Optional<BlockHeader> previous, OptionalLong medianTime) {
         return first(
                 blockRules, Validation.of(block, new ChainContext(network, height, previous, medianTime, Coins.NONE)));
     }
 
-    /** Checks what a block spends. Returns the first error. */
+    /// Checks what a block spends. Returns the first error.
     Optional<Verdict.Rejected> checkSpending(Block block, int height, BlockHeader previous, Coins coins) {
         return first(
                 SPENDING_RULES,

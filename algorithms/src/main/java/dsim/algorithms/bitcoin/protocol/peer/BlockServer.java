@@ -15,16 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Answers the requests that other peers send to a {@link BitcoinPeer}: for headers, for lists of blocks, and for
- * blocks.
- */
+/// Answers the requests that other peers send to a [BitcoinPeer]: for headers, for lists of blocks, and for blocks.
 final class BlockServer {
 
-    /** Limit for the total size of the blocks in one answer. */
+    /// Limit for the total size of the blocks in one answer.
     private static final long ANSWER_BYTES_MAX = 16 << 20;
 
-    /** Number of blocks below its tip that a pruned node keeps (BIP 159). */
+    /// Number of blocks below its tip that a pruned node keeps (BIP 159).
     private static final int KEPT_BY_PRUNED = 288;
 
     private final PeerConfig config;
@@ -99,7 +96,7 @@ final class BlockServer {
         }
     }
 
-    /** The height after the first block of a locator that is on the best chain. */
+    /// The height after the first block of a locator that is on the best chain.
     private int first(List<Hash256> locator) {
         return 1
                 + locator.stream()
@@ -108,9 +105,7 @@ final class BlockServer {
                         .orElse(0);
     }
 
-    /**
-     * Announces the tip if {@code sent} was the last block of a list, because old clients then request the next list.
-     */
+    /// Announces the tip if `sent` was the last block of a list, because old clients then request the next list.
     private void announceNext(Session session, Hash256 sent) {
         if (session.lastListed.equals(Optional.of(sent)) && !sent.equals(tree.tip())) {
             session.lastListed = Optional.empty();

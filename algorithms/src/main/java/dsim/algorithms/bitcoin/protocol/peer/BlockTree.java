@@ -17,25 +17,23 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/**
- * All blocks of a node: the best chain and its side branches. The best chain has the most work; among equals, the first
- * one received wins. Scripts and values are checked only when a block joins the best chain, as in real nodes.
- */
+/// All blocks of a node: the best chain and its side branches. The best chain has the most work; among equals, the
+/// first one received wins. Scripts and values are checked only when a block joins the best chain, as in real nodes.
 final class BlockTree {
 
-    /** Limit for the number of blocks received from peers. */
+    /// Limit for the number of blocks received from peers.
     private static final int RECEIVED_MAX = 2000;
 
-    /** Limit for the total size of blocks received from peers. */
+    /// Limit for the total size of blocks received from peers.
     private static final long RECEIVED_BYTES_MAX = 64 << 20;
 
-    /** Number of invalid blocks to remember. */
+    /// Number of invalid blocks to remember.
     private static final int INVALID_MAX = 1000;
 
-    /** Some implementations ignore branches that have less work than the best chain by this number of blocks. */
+    /// Some implementations ignore branches that have less work than the best chain by this number of blocks.
     private static final int OLD_FORK = 144;
 
-    /** Number of locator entries before the steps between them grow. */
+    /// Number of locator entries before the steps between them grow.
     private static final int SINGLE_STEPS = 10;
 
     private record Received(Block block, int height, BigInteger work) {}
@@ -82,25 +80,25 @@ final class BlockTree {
         return invalid.contains(hash);
     }
 
-    /** A block, on the best chain or a side branch. */
+    /// A block, on the best chain or a side branch.
     Optional<Block> block(Hash256 hash) {
         Received own = received.get(hash);
         return own != null ? Optional.of(own.block()) : known.heightOf(hash).map(known::block);
     }
 
-    /** The height of a block, on the best chain or a side branch. */
+    /// The height of a block, on the best chain or a side branch.
     Optional<Integer> heightOf(Hash256 hash) {
         Received own = received.get(hash);
         return own != null ? Optional.of(own.height()) : known.heightOf(hash);
     }
 
-    /** The height of a block, if it is on the best chain. */
+    /// The height of a block, if it is on the best chain.
     Optional<Integer> heightOnBest(Hash256 hash) {
         return heightOf(hash)
                 .filter(height -> height < best.size() && best.get(height).equals(hash));
     }
 
-    /** Hashes of the best chain from the tip to the genesis block, in growing steps. */
+    /// Hashes of the best chain from the tip to the genesis block, in growing steps.
     ImmutableList<Hash256> locator() {
         ImmutableList.Builder<Hash256> locator = ImmutableList.builder();
         int step = 1;
@@ -113,7 +111,7 @@ final class BlockTree {
         return locator.add(best.getFirst()).build();
     }
 
-    /** Validates a block and stores it if it is acceptable. */
+    /// Validates a block and stores it if it is acceptable.
     Verdict add(Block block) {
         Hash256 hash = block.hash();
         Optional<Verdict.Rejected> error = validates ? errorIn(block, hash) : positionError(block, hash);
@@ -143,7 +141,7 @@ final class BlockTree {
         return block(best.get(height)).orElseThrow();
     }
 
-    /** Errors that can be found without the spent outputs, in the order of the implementation. */
+    /// Errors that can be found without the spent outputs, in the order of the implementation.
     private Optional<Verdict.Rejected> errorIn(Block block, Hash256 hash) {
         Hash256 previous = block.header().previous();
         OptionalInt height =
@@ -155,7 +153,7 @@ final class BlockTree {
                 : identityError(hash).or(() -> error).or(() -> positionError(block, hash));
     }
 
-    /** The median time of the chain that ends with a block, if known. */
+    /// The median time of the chain that ends with a block, if known.
     private OptionalLong medianTime(Hash256 last) {
         ImmutableList.Builder<Long> times = ImmutableList.builder();
         Optional<Block> at = block(last);
@@ -199,7 +197,7 @@ final class BlockTree {
         return own != null ? own.work() : known.work(known.heightOf(hash).orElseThrow());
     }
 
-    /** Makes a block the tip, if all blocks that join the best chain are valid. */
+    /// Makes a block the tip, if all blocks that join the best chain are valid.
     private Verdict switchTo(Hash256 end) {
         List<Hash256> branch = new ArrayList<>();
         Hash256 at = end;

@@ -14,15 +14,11 @@ import dsim.algorithms.bitcoin.protocol.FrameError;
 import dsim.algorithms.bitcoin.protocol.NetAddress;
 import dsim.random.Rng;
 
-/**
- * Writes the messages by which a {@link BitcoinPeer} introduces itself, as the implementation that it imitates does.
- */
+/// Writes the messages by which a [BitcoinPeer] introduces itself, as the implementation that it imitates does.
 final class Greetings {
 
-    /**
-     * The protocol version since which a message exists (BIP 133, 152, 155, 339). Older peers may disconnect when they
-     * receive it.
-     */
+    /// The protocol version since which a message exists (BIP 133, 152, 155, 339). Older peers may disconnect when they
+    /// receive it.
     private static final ImmutableMap<String, Integer> SINCE = ImmutableMap.of(
             "feefilter", 70_013,
             "sendcmpct", 70_014,
@@ -43,7 +39,7 @@ final class Greetings {
         this.context = context;
     }
 
-    /** Sends this node's version, unless the peer has received it already. */
+    /// Sends this node's version, unless the peer has received it already.
     void sendVersion(Session session) {
         if (!session.hasSentVersion) {
             session.hasSentVersion = true;
@@ -66,7 +62,7 @@ final class Greetings {
                 : profile.services;
     }
 
-    /** Sends the commands that the peer's version of the protocol knows. */
+    /// Sends the commands that the peer's version of the protocol knows.
     void sendKnown(Session session, ImmutableList<String> commands) {
         int protocol = session.version.map(Version::protocol).orElse(0);
         commands.stream()
@@ -85,7 +81,7 @@ final class Greetings {
         };
     }
 
-    /** Sends bytes that look like an encrypted handshake. */
+    /// Sends bytes that look like an encrypted handshake.
     void sendRandomBytes(Session session) {
         Rng random = context.random("encrypted");
         byte[] bytes = new byte[ENCRYPTED_SIZE];

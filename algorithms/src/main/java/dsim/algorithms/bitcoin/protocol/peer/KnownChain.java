@@ -11,7 +11,7 @@ import java.math.BigInteger;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The initial blocks of a node, from the genesis block on. Immutable: the nodes of a group share it. */
+/// The initial blocks of a node, from the genesis block on. Immutable: the nodes of a group share it.
 public final class KnownChain {
 
     private final BitcoinNetwork network;
@@ -21,7 +21,7 @@ public final class KnownChain {
     private final ImmutableList<BigInteger> work;
     private final ChainCoins coins = ChainCoins.ofWholeChain();
 
-    /** The blocks are given by height, and each block links to the block before it. */
+    /// The blocks are given by height, and each block links to the block before it.
     KnownChain(BitcoinNetwork network, ImmutableList<Block> blocks) {
         this.network = network;
         this.blocks = blocks;
@@ -55,12 +55,12 @@ public final class KnownChain {
         return hashes;
     }
 
-    /** All outputs of the chain. */
+    /// All outputs of the chain.
     Coins coins() {
         return coins;
     }
 
-    /** The expected number of hashes for the chain up to a height. */
+    /// The expected number of hashes for the chain up to a height.
     BigInteger work(int height) {
         return work.get(height);
     }

@@ -15,20 +15,18 @@ import dsim.algorithms.bitcoin.tamper.Redirection;
 import dsim.algorithms.bitcoin.tamper.Tampering;
 import java.util.OptionalInt;
 
-/**
- * Mines a long regtest chain for the lab. The same input always gives the same blocks.
- *
- * <p>On regtest, every second hash meets the target, so half of all tampered blocks would keep a valid proof of work.
- * Each block therefore gets a nonce with which the default tampering misses the target, as it would on the main
- * network.
- *
- * <p>So the blocks 1 to 351 have other hashes than in the short chain, but the same transactions.
- */
+/// Mines a long regtest chain for the lab. The same input always gives the same blocks.
+///
+/// On regtest, every second hash meets the target, so half of all tampered blocks would keep a valid proof of work.
+/// Each block therefore gets a nonce with which the default tampering misses the target, as it would on the main
+/// network.
+///
+/// So the blocks 1 to 351 have other hashes than in the short chain, but the same transactions.
 final class MinedBlocks {
 
     private MinedBlocks() {}
 
-    /** Mines the blocks of a chain again, and adds blocks up to a height. The added blocks contain only a coinbase. */
+    /// Mines the blocks of a chain again, and adds blocks up to a height. The added blocks contain only a coinbase.
     static ImmutableList<Block> extend(ImmutableList<Block> chain, int heightMax) {
         Script payee =
                 chain.getLast().transactions().getFirst().outputs().getFirst().script();
@@ -51,7 +49,7 @@ final class MinedBlocks {
                 0);
     }
 
-    /** A block without a proof of work. The merkle root of a single transaction is its id. */
+    /// A block without a proof of work. The merkle root of a single transaction is its id.
     private static Block after(BlockHeader previous, Transaction coinbase) {
         BlockHeader header = new BlockHeader(
                 previous.version(), previous.hash(), coinbase.txid(), previous.time() + 1, previous.target(), 0);

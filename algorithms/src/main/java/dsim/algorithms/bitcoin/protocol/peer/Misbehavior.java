@@ -12,19 +12,17 @@ import static dsim.algorithms.bitcoin.protocol.peer.Reaction.SENDS_VERSION;
 import com.google.common.collect.ImmutableMap;
 import java.util.Objects;
 
-/**
- * Protocol violations, and how each node implementation reacts to them.
- *
- * <p>Source: observed reactions of Bitcoin Core 31.99, Bitcoin Knots 29.4, btcd 0.26.1 and bcoin 2.2.0, in this order.
- * Assumptions: Knots reacts like Core where it was not tested; for {@code FORM}, {@code HEADER_TIME}, {@code OVERSIZE}
- * and {@code INPUTS} the reaction to the most similar violation is used. The reactions to late feature messages (BIP
- * 155 and 339) were not observed, but follow the source code of Core and btcd.
- *
- * <p>Add new constants at the end, because the digests of stored runs depend on the positions.
- *
- * <p>{@code NO_MAGIC_FIRST} can be an encrypted handshake (BIP 324), which is not supported. A caller that is
- * disconnected without an answer retries without encryption; after an answer it would wait.
- */
+/// Protocol violations, and how each node implementation reacts to them.
+///
+/// Source: observed reactions of Bitcoin Core 31.99, Bitcoin Knots 29.4, btcd 0.26.1 and bcoin 2.2.0, in this order.
+/// Assumptions: Knots reacts like Core where it was not tested; for `FORM`, `HEADER_TIME`, `OVERSIZE` and `INPUTS` the
+/// reaction to the most similar violation is used. The reactions to late feature messages (BIP 155 and 339) were not
+/// observed, but follow the source code of Core and btcd.
+///
+/// Add new constants at the end, because the digests of stored runs depend on the positions.
+///
+/// `NO_MAGIC_FIRST` can be an encrypted handshake (BIP 324), which is not supported. A caller that is disconnected
+/// without an answer retries without encryption; after an answer it would wait.
 public enum Misbehavior {
     OLD_VERSION(0x11, DISCONNECTS, DISCONNECTS, IGNORES, DISCONNECTS, "protocol version is too old"),
     VERACK_FIRST(
@@ -63,12 +61,12 @@ public enum Misbehavior {
     LATE_SENDADDRV2(0x01, DISCONNECTS, DISCONNECTS, DISCONNECTS, IGNORES, "sendaddrv2 must come before verack"),
     LATE_WTXIDRELAY(0x01, DISCONNECTS, DISCONNECTS, IGNORES, IGNORES, "wtxidrelay must come before verack");
 
-    /** The code in a {@code reject} message (BIP 61). */
+    /// The code in a `reject` message (BIP 61).
     final int code;
 
     private final ImmutableMap<NodeProfile, Reaction> reactions;
 
-    /** The text in a {@code reject} message, unless the implementation uses the names of Bitcoin Core. */
+    /// The text in a `reject` message, unless the implementation uses the names of Bitcoin Core.
     final String rejectText;
 
     Misbehavior(int code, Reaction core, Reaction knots, Reaction btcd, Reaction bcoin, String rejectText) {
@@ -78,7 +76,7 @@ public enum Misbehavior {
         this.rejectText = rejectText;
     }
 
-    /** Why a node refuses a block or a message, as a clause. */
+    /// Why a node refuses a block or a message, as a clause.
     public String inWords() {
         return switch (this) {
             case MERKLE_ROOT -> "the merkle root does not match the transactions";

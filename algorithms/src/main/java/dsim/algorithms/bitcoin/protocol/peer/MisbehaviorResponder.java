@@ -13,10 +13,8 @@ import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.BlockRejected;
 import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.PeerMisbehaved;
 import java.util.Optional;
 
-/**
- * Reacts to a peer that breaks the protocol or sends an invalid block. {@link Misbehavior} lists the reaction of each
- * implementation; this class reports that reaction and carries it out.
- */
+/// Reacts to a peer that breaks the protocol or sends an invalid block. [Misbehavior] lists the reaction of each
+/// implementation; this class reports that reaction and carries it out.
 final class MisbehaviorResponder {
 
     private final PeerConfig config;
@@ -54,7 +52,7 @@ final class MisbehaviorResponder {
         }
     }
 
-    /** Handles a message after the handshake for which the node has no use. Most of these messages are harmless. */
+    /// Handles a message after the handshake for which the node has no use. Most of these messages are harmless.
     void onOtherMessage(Session session, String command) {
         if (command.equals("mempool")) {
             onMisbehavior(session, Misbehavior.MEMPOOL_WITHOUT_BLOOM, command, "requested unconfirmed transactions");
@@ -79,7 +77,7 @@ final class MisbehaviorResponder {
         onMisbehavior(session, misbehavior, frame.command(), frame.description());
     }
 
-    /** Rejects an invalid block or header. */
+    /// Rejects an invalid block or header.
     void reject(Session session, String command, Hash256 hash, Hash256 content, Verdict.Rejected rejected) {
         Misbehavior misbehavior = rejected.misbehavior();
         Reaction reaction = misbehavior.reactionOf(profile);

@@ -3,15 +3,13 @@ package dsim.algorithms.bitcoin.protocol.peer;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 
-/**
- * Node implementations and their observed behavior towards correct peers. Reactions to protocol violations:
- * {@link Misbehavior}.
- *
- * <p>Departures: bcoin may send its version first, and all implementations support more messages than those for blocks.
- *
- * <p>The reactions were observed with local copies of Bitcoin Core 31.99, Knots 29.4.3, btcd 0.26.1 and bcoin 2.2.0.
- * With every profile, the node limits the number of entries in a message as Bitcoin Core does.
- */
+/// Node implementations and their observed behavior towards correct peers. Reactions to protocol violations:
+/// [Misbehavior].
+///
+/// Departures: bcoin may send its version first, and all implementations support more messages than those for blocks.
+///
+/// The reactions were observed with local copies of Bitcoin Core 31.99, Knots 29.4.3, btcd 0.26.1 and bcoin 2.2.0. With
+/// every profile, the node limits the number of entries in a message as Bitcoin Core does.
 public enum NodeProfile {
     CORE(
             "/Satoshi:31.99.0/",
@@ -21,7 +19,7 @@ public enum NodeProfile {
             ImmutableList.of("wtxidrelay", "sendaddrv2"),
             ImmutableList.of("sendcmpct", "ping", "feefilter")),
 
-    /** Bitcoin Knots 29.4.3. */
+    /// Bitcoin Knots 29.4.3.
     KNOTS(
             "/Satoshi:29.4.3/Knots:20260508/",
             70_016,
@@ -30,24 +28,22 @@ public enum NodeProfile {
             ImmutableList.of("wtxidrelay", "sendaddrv2"),
             ImmutableList.of("sendcmpct", "ping", "feefilter")),
 
-    /** btcd 0.26.1. */
+    /// btcd 0.26.1.
     BTCD("/btcwire:0.5.0/btcd:0.26.1/", 70_016, 0x409, 209, ImmutableList.of("sendaddrv2"), ImmutableList.of()),
 
-    /** bcoin 2.2.0. */
+    /// bcoin 2.2.0.
     BCOIN("/bcoin:2.2.0/", 70_015, 0x9, 70_001, ImmutableList.of(), ImmutableList.of("sendcmpct", "getaddr"));
 
-    /** The user agent in its version message. */
+    /// The user agent in its version message.
     final String userAgent;
 
     final int protocol;
 
-    /**
-     * The services that the node offers: the real node's services as far as dsim provides them, and bit 28, by which
-     * Knots recognises its own kind.
-     */
+    /// The services that the node offers: the real node's services as far as dsim provides them, and bit 28, by which
+    /// Knots recognises its own kind.
     final long services;
 
-    /** The oldest protocol version that it accepts. */
+    /// The oldest protocol version that it accepts.
     final int oldestProtocol;
 
     final ImmutableList<String> beforeVerack;
@@ -69,45 +65,43 @@ public enum NodeProfile {
         this.afterVerack = afterVerack;
     }
 
-    /** Whether it answers {@code getheaders} while its tip is old. */
+    /// Whether it answers `getheaders` while its tip is old.
     boolean answersHeadersWhileOld() {
         return this != BTCD;
     }
 
-    /** Whether it sends {@code notfound} for unknown blocks. All implementations do so for transactions. */
+    /// Whether it sends `notfound` for unknown blocks. All implementations do so for transactions.
     boolean sendsNotFoundForBlocks() {
         return this == BTCD || this == BCOIN;
     }
 
-    /**
-     * Whether it checks the transactions of a block before its proof of work, and before it looks up whether the block
-     * is known.
-     */
+    /// Whether it checks the transactions of a block before its proof of work, and before it looks up whether the block
+    /// is known.
     boolean checksContentFirst() {
         return this == CORE || this == KNOTS;
     }
 
-    /** Whether it requests the header of an announced block first. */
+    /// Whether it requests the header of an announced block first.
     boolean requestsHeadersFirst() {
         return this == CORE || this == KNOTS;
     }
 
-    /** Whether it ignores branches that are more than a day of blocks behind its tip. */
+    /// Whether it ignores branches that are more than a day of blocks behind its tip.
     boolean dropsOldForks() {
         return this == CORE;
     }
 
-    /** Whether it announces blocks on side branches. */
+    /// Whether it announces blocks on side branches.
     boolean announcesForks() {
         return this == BTCD;
     }
 
-    /** Whether its {@code reject} messages contain the error names of Bitcoin Core; btcd uses sentences. */
+    /// Whether its `reject` messages contain the error names of Bitcoin Core; btcd uses sentences.
     boolean usesRejectNamesOfCore() {
         return this != BTCD;
     }
 
-    /** Returns how the node classifies a block that it did not request. */
+    /// Returns how the node classifies a block that it did not request.
     Misbehavior unrequested(BitcoinNetwork network) {
         return network.hasTrivialWork() ? Misbehavior.UNREQUESTED : Misbehavior.UNREQUESTED_ON_MAIN;
     }

@@ -1,6 +1,6 @@
 package dsim.algorithms.bitcoin.protocol.peer;
 
-/** The reaction of a node to a {@link Misbehavior}. */
+/// The reaction of a node to a [Misbehavior].
 public enum Reaction {
     IGNORES(false, false),
 
@@ -10,12 +10,12 @@ public enum Reaction {
 
     REJECTS_AND_DISCONNECTS(true, true),
 
-    /** Sends {@code reject}, disconnects and refuses further connections from the host. */
+    /// Sends `reject`, disconnects and refuses further connections from the host.
     REJECTS_AND_BANS(true, true),
 
     REQUESTS_EARLIER_BLOCKS(false, false),
 
-    /** Answers with random bytes, as in an encrypted handshake. */
+    /// Answers with random bytes, as in an encrypted handshake.
     ANSWERS_ENCRYPTED(false, false),
 
     SENDS_VERSION(false, false);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The connections of a {@link BitcoinPeer}: which callers it accepts, and what happens when a connection ends. */
+/// The connections of a [BitcoinPeer]: which callers it accepts, and what happens when a connection ends.
 final class Sessions {
 
     private static final Duration VERACK_WITHIN = Duration.ofSeconds(60);
@@ -21,7 +21,7 @@ final class Sessions {
     private static final int BANNED_MAX = 1000;
 
     private final Context<BitcoinMessage, PeerTimer> context;
-    /** Is called when a session has ended before its peer has sent all requested blocks. */
+    /// Is called when a session has ended before its peer has sent all requested blocks.
     private final Runnable onRequestsLost;
 
     private final Map<Address, Session> sessions = new LinkedHashMap<>();
@@ -36,26 +36,26 @@ final class Sessions {
         return Optional.ofNullable(sessions.get(peer));
     }
 
-    /** The sessions in which blocks can be exchanged. */
+    /// The sessions in which blocks can be exchanged.
     ImmutableList<Session> ready() {
         return sessions.values().stream()
                 .filter(session -> session.isReady && !session.isEncrypted)
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Whether a block has been requested from any peer. */
+    /// Whether a block has been requested from any peer.
     boolean isRequested(Hash256 hash) {
         return sessions.values().stream().anyMatch(session -> session.requested.contains(hash));
     }
 
-    /** Begins the session with a peer that this node calls. */
+    /// Begins the session with a peer that this node calls.
     Session call(Address neighbour) {
         Session session = new Session(neighbour, true, context);
         sessions.put(neighbour, session);
         return session;
     }
 
-    /** Begins the session with a caller, or closes the connection if the caller is banned or there is no room. */
+    /// Begins the session with a caller, or closes the connection if the caller is banned or there is no room.
     Optional<Session> accept(Address caller) {
         if (banned.contains(caller.host()) || sessions.size() >= SESSIONS_MAX) {
             context.close(caller);
@@ -77,7 +77,7 @@ final class Sessions {
         with(peer).ifPresent(this::disconnect);
     }
 
-    /** Ends a session. If this node has called the peer, it calls again later. */
+    /// Ends a session. If this node has called the peer, it calls again later.
     void disconnect(Session session) {
         sessions.remove(session.peer);
         context.cancelTimer(new PeerTimer.VerackTimeout(session.peer));

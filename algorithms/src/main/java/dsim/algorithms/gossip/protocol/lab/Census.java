@@ -21,10 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Asks all seeds of a network for their lists, with degrees if they have them. A seed sends its list only to a peer
- * that registers; so this node does, and then reports its own death.
- */
+/// Asks all seeds of a network for their lists, with degrees if they have them. A seed sends its list only to a peer
+/// that registers; so this node does, and then reports its own death.
 public final class Census implements Actor<LabMessage, Census.Timer> {
 
     public record Config(
@@ -37,16 +35,14 @@ public final class Census implements Actor<LabMessage, Census.Timer> {
         ANSWER_TIMEOUT
     }
 
-    /** The result of asking one seed. */
+    /// The result of asking one seed.
     public sealed interface Answer extends Observation {
 
         Address seed();
 
-        /**
-         * A seed has sent its list.
-         *
-         * @param hasDegrees whether the list contains degrees
-         */
+        /// A seed has sent its list.
+        ///
+        /// @param hasDegrees whether the list contains degrees
         record Listed(Address seed, ImmutableList<PeerEntry> peers, boolean hasDegrees) implements Answer {}
 
         record Missing(Address seed) implements Answer {}
@@ -55,7 +51,7 @@ public final class Census implements Actor<LabMessage, Census.Timer> {
     private final Config config;
     private final Context<LabMessage, Timer> context;
 
-    /** The seeds that have not answered, with the dialect of the last question. */
+    /// The seeds that have not answered, with the dialect of the last question.
     private final Map<Address, Dialect> asked = new LinkedHashMap<>();
 
     public Census(GroupContext<Config> group, Context<LabMessage, Timer> context) {

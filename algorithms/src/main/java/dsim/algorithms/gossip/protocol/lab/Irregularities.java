@@ -7,7 +7,7 @@ import dsim.algorithms.gossip.wire.LabMessage.Unknown;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Reports what other programs do against the protocol, each thing once. */
+/// Reports what other programs do against the protocol, each thing once.
 final class Irregularities {
 
     private static final int SHOWN = 60;
@@ -30,11 +30,9 @@ final class Irregularities {
         }
     }
 
-    /**
-     * Reports something.
-     *
-     * @param what it does: a verb with its object
-     */
+    /// Reports something.
+    ///
+    /// @param what it does: a verb with its object
     void report(String program, String what) {
         if (reported.add(program + what)) {
             context.emit(new LabObservation.Irregular(program, what));

@@ -39,18 +39,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * A seed of the assignment: lists the peers that register, and removes those that are reported dead.
- *
- * <p>Source: the assignment on gossip networks as published programs solve it. It answers each program in its
- * {@link Dialect}.
- *
- * <p>Most seeds do not know each other. Seeds of {@link Dialect#FRAMED_JSON} vote on new and dead peers: each connects
- * to the seeds with higher ports. This one agrees to every proposal. It proposes the peers that register with it, and
- * lists and answers them when more than half of all seeds agree. It removes a peer that is reported dead, and confirms
- * the death to the others when more than half agree. Published peers have no timeout, so the seed closes their
- * connections if the votes do not arrive.
- */
+/// A seed of the assignment: lists the peers that register, and removes those that are reported dead.
+///
+/// Source: the assignment on gossip networks as published programs solve it. It answers each program in its [Dialect].
+///
+/// Most seeds do not know each other. Seeds of [Dialect#FRAMED_JSON] vote on new and dead peers: each connects to the
+/// seeds with higher ports. This one agrees to every proposal. It proposes the peers that register with it, and lists
+/// and answers them when more than half of all seeds agree. It removes a peer that is reported dead, and confirms the
+/// death to the others when more than half agree. Published peers have no timeout, so the seed closes their connections
+/// if the votes do not arrive.
 public final class LabSeed implements Actor<LabMessage, LabSeed.Timer> {
 
     public record Config(
@@ -72,15 +69,13 @@ public final class LabSeed implements Actor<LabMessage, LabSeed.Timer> {
 
     public enum Timer {
         GREET,
-        /** Too few seeds have voted on the peers that wait. */
+        /// Too few seeds have voted on the peers that wait.
         VOTES_OVERDUE
     }
 
-    /**
-     * A peer that is not listed yet.
-     *
-     * @param votes the other seeds that agree
-     */
+    /// A peer that is not listed yet.
+    ///
+    /// @param votes the other seeds that agree
     private record Newcomer(Address connection, Form form, Address peer, Set<Address> votes) {}
 
     private static final Duration GREET_AGAIN = Duration.ofSeconds(5);
@@ -92,16 +87,16 @@ public final class LabSeed implements Actor<LabMessage, LabSeed.Timer> {
     private final Irregularities irregularities;
     private final boolean hangsUp;
 
-    /** The degrees of the listed peers, as far as they report links. */
+    /// The degrees of the listed peers, as far as they report links.
     private final Map<Address, Integer> degrees = new LinkedHashMap<>();
 
-    /** The other seeds that are connected to this one. */
+    /// The other seeds that are connected to this one.
     private final Set<Address> voters = new LinkedHashSet<>();
 
-    /** The peers that wait for the votes of the other seeds, by request. */
+    /// The peers that wait for the votes of the other seeds, by request.
     private final Map<String, Newcomer> newcomers = new LinkedHashMap<>();
 
-    /** The votes that are missing to confirm a death, by request. */
+    /// The votes that are missing to confirm a death, by request.
     private final Map<String, Integer> missingVotes = new HashMap<>();
 
     public LabSeed(GroupContext<Config> group, Context<LabMessage, Timer> context) {
@@ -195,7 +190,7 @@ public final class LabSeed implements Actor<LabMessage, LabSeed.Timer> {
         }
     }
 
-    /** Lists a peer and answers it. */
+    /// Lists a peer and answers it.
     private void accept(Address from, Form form, Address peer) {
         list(peer);
         Dialect dialect = form.dialect();
@@ -246,7 +241,7 @@ public final class LabSeed implements Actor<LabMessage, LabSeed.Timer> {
         }
     }
 
-    /** Removes a peer; false if it was not listed. */
+    /// Removes a peer; false if it was not listed.
     private boolean remove(Address peer) {
         boolean wasListed = degrees.remove(peer) != null;
         if (wasListed) {

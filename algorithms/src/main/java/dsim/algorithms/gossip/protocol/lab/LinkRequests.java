@@ -11,10 +11,8 @@ import dsim.algorithms.gossip.wire.LabMessage.Form;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/**
- * The open requests of a {@link LabPeer} for links. Some dialects have no such request, and some published programs
- * never answer it. So a chosen peer becomes a neighbour unless it is unreachable.
- */
+/// The open requests of a [LabPeer] for links. Some dialects have no such request, and some published programs never
+/// answer it. So a chosen peer becomes a neighbour unless it is unreachable.
 final class LinkRequests {
     private final LabPeer.Config config;
     private final Context<LabMessage, Liveness.Timer> context;
@@ -72,7 +70,7 @@ final class LinkRequests {
         }
     }
 
-    /** A peer accepts connections, but does not answer the request for a link. */
+    /// A peer accepts connections, but does not answer the request for a link.
     private void onUnanswered(Address peer) {
         if (config.dialect().texts().has(Accept.class)) {
             irregularities.report(peer.toString(), "does not answer requests for a link, and gets messages anyway");

@@ -9,14 +9,12 @@ import dsim.algorithms.gossip.wire.LabMessage;
 import dsim.algorithms.gossip.wire.LabMessage.Form;
 import dsim.algorithms.gossip.wire.LabMessage.LivenessRequest;
 
-/**
- * A neighbour of a {@link LabPeer}, with the number of liveness requests that it has missed in a row. Some published
- * programs never answer these requests. So until a neighbour has answered once, it is alive as long as it accepts
- * connections.
- *
- * <p>A connection that hangs has not been accepted. A dialect that keeps its connections opens no new connection as a
- * sign of life, so there every unanswered request is a miss.
- */
+/// A neighbour of a [LabPeer], with the number of liveness requests that it has missed in a row. Some published
+/// programs never answer these requests. So until a neighbour has answered once, it is alive as long as it accepts
+/// connections.
+///
+/// A connection that hangs has not been accepted. A dialect that keeps its connections opens no new connection as a
+/// sign of life, so there every unanswered request is a miss.
 final class Neighbour {
     private final Address address;
     private final LabPeer.Config config;
@@ -30,7 +28,7 @@ final class Neighbour {
     private boolean hasAnswered;
     private int misses;
 
-    /** Whether the connection of the last request is known to have opened. */
+    /// Whether the connection of the last request is known to have opened.
     private boolean hasConnected;
 
     Neighbour(
@@ -102,7 +100,7 @@ final class Neighbour {
         hasConnected = !isUnreachable;
     }
 
-    /** Counts a miss if the last request has no reply yet. */
+    /// Counts a miss if the last request has no reply yet.
     void onTimeout() {
         if (!isAwaited) {
             return;

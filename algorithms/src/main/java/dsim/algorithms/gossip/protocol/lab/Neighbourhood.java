@@ -25,11 +25,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * The neighbours of a {@link LabPeer}, whatever program they run. This class talks to each neighbour in its own
- * {@link Dialect}, finds out who is behind a connection, and notices the links that some published programs make
- * without a request.
- */
+/// The neighbours of a [LabPeer], whatever program they run. This class talks to each neighbour in its own [Dialect],
+/// finds out who is behind a connection, and notices the links that some published programs make without a request.
 final class Neighbourhood {
     private final LabPeer.Config config;
     private final Context<LabMessage, Liveness.Timer> context;
@@ -39,10 +36,10 @@ final class Neighbourhood {
 
     private final Map<Address, Neighbour> neighbours = new LinkedHashMap<>();
 
-    /** The neighbours of which only a connection is known, and no address. They leave when that connection ends. */
+    /// The neighbours of which only a connection is known, and no address. They leave when that connection ends.
     private final Set<Address> anonymous = new HashSet<>();
 
-    /** The peers that have introduced themselves, by their connections. */
+    /// The peers that have introduced themselves, by their connections.
     private final Map<Address, Address> introduced = new HashMap<>();
 
     Neighbourhood(
@@ -85,13 +82,13 @@ final class Neighbourhood {
         anonymous.remove(peer);
     }
 
-    /** A peer that listens on all interfaces is listed with one of them. */
+    /// A peer that listens on all interfaces is listed with one of them.
     boolean isSelf(Address peer) {
         Address self = context.self();
         return peer.equals(self) || (self.host().equals(LabMessage.UNKNOWN_HOST) && peer.port() == self.port());
     }
 
-    /** Accepts a request for a link. A program that keeps its connection expects no answer. */
+    /// Accepts a request for a link. A program that keeps its connection expects no answer.
     void accept(Address from, Connect connect) {
         Address peer = connect.reachablePeer(from);
         Dialect dialect = connect.form().dialect();
@@ -106,10 +103,8 @@ final class Neighbourhood {
         }
     }
 
-    /**
-     * Returns the peer that has sent a message. In a dialect without requests for links, the message makes that peer a
-     * neighbour.
-     */
+    /// Returns the peer that has sent a message. In a dialect without requests for links, the message makes that peer a
+    /// neighbour.
     Address admitSender(Address connection, Gossip gossip) {
         Address sender = introduced.getOrDefault(connection, connection);
         Dialect dialect = gossip.form().dialect();
@@ -122,15 +117,13 @@ final class Neighbourhood {
         return sender;
     }
 
-    /** The name of a sender in the log. The port of a passing connection says nothing, so it is left out. */
+    /// The name of a sender in the log. The port of a passing connection says nothing, so it is left out.
     String nameOf(Address sender) {
         return neighbours.containsKey(sender) ? sender.toString() : sender.host();
     }
 
-    /**
-     * Sends a message to all neighbours but its sender. Neighbours of one dialect get the same object, so that the
-     * simulator computes its size and its fingerprint only once.
-     */
+    /// Sends a message to all neighbours but its sender. Neighbours of one dialect get the same object, so that the
+    /// simulator computes its size and its fingerprint only once.
     void forward(Address from, Gossip gossip) {
         Map<Dialect, Gossip> copies = new EnumMap<>(Dialect.class);
         Function<Dialect, Gossip> copy =
@@ -142,7 +135,7 @@ final class Neighbourhood {
         });
     }
 
-    /** Replies to a liveness request, over the connection on which its sender expects the reply. */
+    /// Replies to a liveness request, over the connection on which its sender expects the reply.
     void reply(Address from, LivenessRequest request) {
         Dialect dialect = request.form().dialect();
         Address peer = request.reachablePeer(from);
@@ -167,7 +160,7 @@ final class Neighbourhood {
         outbox.finish(peer);
     }
 
-    /** Answers a program that asks for a second opinion before it reports a peer as dead. */
+    /// Answers a program that asks for a second opinion before it reports a peer as dead.
     void giveOpinion(Address from, Suspicion suspicion) {
         boolean isAlive = find(suspicion.peer()).filter(Neighbour::seemsAlive).isPresent();
         context.send(from, new Opinion(suspicion.form(), suspicion.peer(), isAlive, context.self()));

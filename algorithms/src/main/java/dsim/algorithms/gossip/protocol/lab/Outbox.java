@@ -16,19 +16,17 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 
-/**
- * Sends each message over a connection of its own, as programs need it that read once per connection. A request keeps
- * its connection until {@link #finish}; later messages to the same node wait. Where peers keep their connections, they
- * begin with a {@link Connect}.
- */
+/// Sends each message over a connection of its own, as programs need it that read once per connection. A request keeps
+/// its connection until [#finish]; later messages to the same node wait. Where peers keep their connections, they begin
+/// with a [Connect].
 final class Outbox {
 
     private final Context<LabMessage, ?> context;
 
-    /** The waiting messages, by the node that has an open request. */
+    /// The waiting messages, by the node that has an open request.
     private final Map<Address, Queue<LabMessage>> waiting = new HashMap<>();
 
-    /** The peers with a connection that is kept. */
+    /// The peers with a connection that is kept.
     private final Set<Address> greeted = new HashSet<>();
 
     Outbox(Context<LabMessage, ?> context) {
@@ -56,7 +54,7 @@ final class Outbox {
         }
     }
 
-    /** A peer has opened a connection that can be used in both directions. */
+    /// A peer has opened a connection that can be used in both directions.
     void onGreeting(Address peer) {
         greeted.add(peer);
     }
@@ -66,7 +64,7 @@ final class Outbox {
         finish(node);
     }
 
-    /** Ends the request to a node: it has answered, or will not. */
+    /// Ends the request to a node: it has answered, or will not.
     void finish(Address node) {
         Queue<LabMessage> queue = waiting.remove(node);
         if (queue != null) {

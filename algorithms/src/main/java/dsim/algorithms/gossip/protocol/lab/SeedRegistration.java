@@ -12,24 +12,22 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/**
- * Registers a {@link LabPeer} with more than half of the seeds, and turns to other seeds if some are down or silent.
- */
+/// Registers a [LabPeer] with more than half of the seeds, and turns to other seeds if some are down or silent.
 final class SeedRegistration {
     private final LabPeer.Config config;
     private final Context<LabMessage, Liveness.Timer> context;
     private final Outbox outbox;
 
-    /** All seeds, in the order in which they are asked. */
+    /// All seeds, in the order in which they are asked.
     private final ImmutableList<Address> order;
 
-    /** The seeds that have not answered yet. */
+    /// The seeds that have not answered yet.
     private final Set<Address> asked = new LinkedHashSet<>();
 
-    /** The seeds that have refused a connection. */
+    /// The seeds that have refused a connection.
     private final Set<Address> unreachable = new HashSet<>();
 
-    /** The seeds that list this peer. */
+    /// The seeds that list this peer.
     private final Set<Address> seeds = new LinkedHashSet<>();
 
     private int requests;
@@ -45,7 +43,7 @@ final class SeedRegistration {
         return order.contains(node);
     }
 
-    /** The seeds that list this peer, in the order of their answers. */
+    /// The seeds that list this peer, in the order of their answers.
     Iterable<Address> seeds() {
         return seeds;
     }
@@ -54,7 +52,7 @@ final class SeedRegistration {
         return seeds.size() >= config.bootstrap().quorum();
     }
 
-    /** Registers with as many seeds as are missing. Seeds that have not answered come last. */
+    /// Registers with as many seeds as are missing. Seeds that have not answered come last.
     void register() {
         if (!asked.isEmpty()) {
             context.emit(new GossipObservation.SeedsUnresponsive(asked.size()));

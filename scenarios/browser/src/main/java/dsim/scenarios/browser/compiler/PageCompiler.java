@@ -38,10 +38,8 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.commons.Method;
 
-/**
- * Compiles the simulator and the algorithms on the class path to WebAssembly. TeaVM compiles classes in which uses of
- * missing parts of the JDK were redirected, beside generated classes.
- */
+/// Compiles the simulator and the algorithms on the class path to WebAssembly. TeaVM compiles classes in which uses of
+/// missing parts of the JDK were redirected, beside generated classes.
 public final class PageCompiler {
 
     private static final String PAGE = "dsim/scenarios/browser/";
@@ -58,7 +56,7 @@ public final class PageCompiler {
     private final ClassLoader loader = PageCompiler.class.getClassLoader();
     private final Path classes;
 
-    /** The class files that the result depends on, by their names on the class path. */
+    /// The class files that the result depends on, by their names on the class path.
     private final Set<String> inputs = new TreeSet<>();
 
     private PageCompiler(Path classes) throws IOException {
@@ -68,12 +66,10 @@ public final class PageCompiler {
         }
     }
 
-    /**
-     * Compiles the simulator with some algorithms.
-     *
-     * @param arguments the directory of class files for the result, a directory for intermediate files, and the first
-     *     letters of the algorithms' classes
-     */
+    /// Compiles the simulator with some algorithms.
+    ///
+    /// @param arguments the directory of class files for the result, a directory for intermediate files, and the first
+    ///     letters of the algorithms' classes
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
         Path target = Files.createDirectories(Path.of(arguments[0], PAGE));
         Path index = Path.of(arguments[0], PlaygroundPage.INDEX);
@@ -89,10 +85,8 @@ public final class PageCompiler {
         Files.write(index, lines);
     }
 
-    /**
-     * Writes the generated classes, and returns the lines of the index, each with an algorithm and the files in its
-     * packages.
-     */
+    /// Writes the generated classes, and returns the lines of the index, each with an algorithm and the files in its
+    /// packages.
     private List<String> generate(String wanted) throws IOException {
         ImmutableList<Class<?>> providers = ServiceLoader.load(AlgorithmProvider.class, loader).stream()
                 .map(ServiceLoader.Provider::type)
@@ -145,10 +139,8 @@ public final class PageCompiler {
                 .toList();
     }
 
-    /**
-     * Compiles, unless the last result came from the same bytes. TeaVM reads only the classes that a run can reach, so
-     * a change to a command, for example, needs no compilation.
-     */
+    /// Compiles, unless the last result came from the same bytes. TeaVM reads only the classes that a run can reach, so
+    /// a change to a command, for example, needs no compilation.
     private void compileIfChanged(Path work) throws IOException, ReflectiveOperationException {
         Path names = work.resolve("inputs.txt");
         Path stamp = work.resolve("inputs.sha256");
@@ -182,9 +174,7 @@ public final class PageCompiler {
         return hasher.hash().toString();
     }
 
-    /**
-     * The hash of some files on the class path, and of the settings. The address of TeaVM's runtime names its version.
-     */
+    /// The hash of some files on the class path, and of the settings. The address of TeaVM's runtime names its version.
     private String hash(Set<String> names) throws IOException {
         Hasher hasher = Hashing.sha256().newHasher();
         hasher.putBoolean(IS_DEBUG).putUnencodedChars(String.valueOf(loader.getResource(RUNTIME)));
@@ -197,7 +187,7 @@ public final class PageCompiler {
 
     // ---- classes
 
-    /** The class {@code Exports}: the progress, and the functions for the page. */
+    /// The class `Exports`: the progress, and the functions for the page.
     private static byte[] exports(List<Class<?>> providers) {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         writer.visit(Opcodes.V1_6, Opcodes.ACC_PUBLIC, PAGE + "Exports", null, "java/lang/Object", null);
@@ -280,10 +270,8 @@ public final class PageCompiler {
         }
     }
 
-    /**
-     * The class path as TeaVM reads it: its own classes, and the classes of dsim and of libraries, rewritten when it
-     * asks for them.
-     */
+    /// The class path as TeaVM reads it: its own classes, and the classes of dsim and of libraries, rewritten when it
+    /// asks for them.
     private final class Rewritten extends ClassLoader {
 
         private final ClassRewriter rewriter = new ClassRewriter();

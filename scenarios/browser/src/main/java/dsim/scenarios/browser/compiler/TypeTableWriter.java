@@ -46,17 +46,15 @@ import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.commons.Method;
 import org.objectweb.asm.commons.Remapper;
 
-/**
- * Writes subclasses of {@code GeneratedTypes}: what reflection finds about the records and sealed interfaces of
- * algorithms, and about the fields of actors. The first class lists the types that several algorithms share, and each
- * further class lists the types of one algorithm.
- */
+/// Writes subclasses of `GeneratedTypes`: what reflection finds about the records and sealed interfaces of algorithms,
+/// and about the fields of actors. The first class lists the types that several algorithms share, and each further
+/// class lists the types of one algorithm.
 final class TypeTableWriter {
 
     private static final String BASE = HexFormat.class.getPackageName().replace('.', '/') + "/GeneratedTypes";
     private static final Type OBJECT = Type.getType(Object.class);
 
-    /** Packages without messages, parameters and actors. */
+    /// Packages without messages, parameters and actors.
     private static final ImmutableSet<String> OTHERS = ImmutableSet.of(
             "java/",
             "javax/",
@@ -73,20 +71,18 @@ final class TypeTableWriter {
     private final Map<Class<?>, Integer> indexes = new HashMap<>();
     private final List<String> descriptions = new ArrayList<>();
 
-    /** Types of parameters, which may have a method {@code parse}. */
+    /// Types of parameters, which may have a method `parse`.
     private final Set<Class<?>> parsed = new HashSet<>();
 
-    /** The names of the classes of each algorithm. */
+    /// The names of the classes of each algorithm.
     private final List<Set<String>> reachable;
 
-    /** Record components and fields by subclass. */
+    /// Record components and fields by subclass.
     private final ListMultimap<Integer, Object> parts = ArrayListMultimap.create();
 
-    /**
-     * A table for some algorithms.
-     *
-     * @param reachable for each the names of all classes that its description refers to
-     */
+    /// A table for some algorithms.
+    ///
+    /// @param reachable for each the names of all classes that its description refers to
     TypeTableWriter(ClassLoader loader, List<Set<String>> reachable) {
         this.reachable = reachable;
         reachable.stream()
@@ -101,7 +97,7 @@ final class TypeTableWriter {
         }
     }
 
-    /** A class; empty if it is missing, because the program does not need it. */
+    /// A class; empty if it is missing, because the program does not need it.
     private static Optional<Class<?>> load(String name, ClassLoader loader) {
         try {
             return Optional.of(Class.forName(name.replace('/', '.'), false, loader));
@@ -110,7 +106,7 @@ final class TypeTableWriter {
         }
     }
 
-    /** The names of all classes that a class refers to, directly or not. */
+    /// The names of all classes that a class refers to, directly or not.
     static Set<String> reachable(ClassLoader loader, Class<?> from) throws IOException {
         Set<String> found = new LinkedHashSet<>();
         Deque<String> open = new ArrayDeque<>();
@@ -135,7 +131,7 @@ final class TypeTableWriter {
         return found;
     }
 
-    /** Whether a type can serve as a message, a timer, an observation or a set of parameters. */
+    /// Whether a type can serve as a message, a timer, an observation or a set of parameters.
     private static boolean isUsable(Class<?> type) {
         return isAccepted(type, Schema::of)
                 || (type.isRecord() && isAccepted(type, each -> ConfigSchema.of(each.asSubclass(Record.class))));
@@ -150,7 +146,7 @@ final class TypeTableWriter {
         }
     }
 
-    /** The number of the subclass that has a type. */
+    /// The number of the subclass that has a type.
     private int owner(Class<?> type) {
         int[] users = IntStream.range(0, reachable.size())
                 .filter(i -> reachable.get(i).contains(Type.getInternalName(type)))
@@ -239,7 +235,7 @@ final class TypeTableWriter {
                 && OTHERS.stream().noneMatch(Type.getInternalName(type)::startsWith);
     }
 
-    /** The fields that can change, including inherited fields. */
+    /// The fields that can change, including inherited fields.
     private Stream<Field> fields(Class<?> type) {
         return type == Object.class
                 ? Stream.of()
@@ -266,7 +262,7 @@ final class TypeTableWriter {
 
     // ---- code
 
-    /** The internal name of a subclass. */
+    /// The internal name of a subclass.
     static String name(int subclass) {
         return BASE + subclass;
     }
@@ -321,7 +317,7 @@ final class TypeTableWriter {
         code.endMethod();
     }
 
-    /** A method that switches on its first argument. */
+    /// A method that switches on its first argument.
     private static <T> void cases(
             ClassWriter writer, String method, List<T> items, BiConsumer<GeneratorAdapter, T> item) {
         GeneratorAdapter code = method(writer, method);

@@ -4,7 +4,7 @@ import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Context;
 
-/** Replaces methods of {@link ActorFactory}, to know the actor of each node. */
+/// Replaces methods of [ActorFactory], to know the actor of each node.
 public final class ActorFactoryMethods {
 
     private ActorFactoryMethods() {}

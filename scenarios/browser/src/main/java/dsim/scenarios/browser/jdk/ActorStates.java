@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of the actors of a run. A page runs one scenario at a time. */
+/// The fields of the actors of a run. A page runs one scenario at a time.
 public final class ActorStates implements TraceSink {
 
-    /** The last actor of each node. */
+    /// The last actor of each node.
     static final Map<Address, Actor<?, ?>> CURRENT = new LinkedHashMap<>();
 
-    /** An object without fields that can change. */
+    /// An object without fields that can change.
     private static final String CONSTANT = "()";
 
     private static final int TEXT_MAX = 400;
@@ -33,10 +33,10 @@ public final class ActorStates implements TraceSink {
 
     private final Set<Address> down = new LinkedHashSet<>();
 
-    /** The parts of the current actor so far. They are not repeated inside other parts that refer to them. */
+    /// The parts of the current actor so far. They are not repeated inside other parts that refer to them.
     private final List<Object> shown = new ArrayList<>();
 
-    /** Begins with the next run. */
+    /// Begins with the next run.
     public ActorStates() {
         CURRENT.clear();
     }
@@ -50,7 +50,7 @@ public final class ActorStates implements TraceSink {
         }
     }
 
-    /** The values of the fields by node and name; a node that is down has none. */
+    /// The values of the fields by node and name; a node that is down has none.
     public ImmutableMap<String, ImmutableMap<String, String>> all() {
         ImmutableMap.Builder<String, ImmutableMap<String, String>> all = ImmutableMap.builder();
         CURRENT.forEach((node, actor) -> {
@@ -106,7 +106,7 @@ public final class ActorStates implements TraceSink {
         return EventText.readable(String.valueOf(value));
     }
 
-    /** Joins the items of a list. Only a nested list gets brackets. */
+    /// Joins the items of a list. Only a nested list gets brackets.
     private static String list(Stream<String> items, int depth) {
         String text = items.limit(TEXT_MAX).collect(Collectors.joining(", "));
         if (text.isEmpty()) {

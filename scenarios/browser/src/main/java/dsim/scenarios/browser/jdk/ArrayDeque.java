@@ -3,7 +3,7 @@ package dsim.scenarios.browser.jdk;
 import java.util.Collection;
 import java.util.LinkedList;
 
-/** Replaces {@link java.util.ArrayDeque}, whose {@code removeIf} fails in the compiler's library. */
+/// Replaces [java.util.ArrayDeque], whose `removeIf` fails in the compiler's library.
 @SuppressWarnings("JdkObsolete") // the other one does not work
 public final class ArrayDeque<E> extends LinkedList<E> {
 

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reflection, from a table that was generated on the JVM. */
+/// Reflection, from a table that was generated on the JVM.
 public final class ClassMethods {
 
     private static final TypeVariable<?>[] NONE = {};
@@ -39,7 +39,7 @@ public final class ClassMethods {
         return type.getName().substring(0, Math.max(0, type.getName().lastIndexOf('.')));
     }
 
-    /** Finds files that the page has given with {@link #addResource}. */
+    /// Finds files that the page has given with [#addResource].
     public static InputStream getResourceAsStream(Class<?> type, String name) {
         byte[] content = RESOURCES.get(getPackageName(type).replace('.', '/') + "/" + name);
         if (content == null) {
@@ -49,12 +49,12 @@ public final class ClassMethods {
         return new ByteArrayInputStream(content);
     }
 
-    /** Adds a file, such as {@code dsim/algorithms/x/data.gz}. */
+    /// Adds a file, such as `dsim/algorithms/x/data.gz`.
     public static void addResource(String path, byte[] content) {
         RESOURCES.put(path, content);
     }
 
-    /** Generic records are refused when the table is generated. */
+    /// Generic records are refused when the table is generated.
     public static TypeVariable<?>[] getTypeParameters(Class<?> type) {
         return NONE;
     }
@@ -63,7 +63,7 @@ public final class ClassMethods {
         return new Constructor<>(TypeTable.numberOf(type), parameters);
     }
 
-    /** The accessor of a record component, or the method {@code parse(String)} of a type of parameters. */
+    /// The accessor of a record component, or the method `parse(String)` of a type of parameters.
     public static Method getMethod(Class<?> type, String name, Class<?>... parameters) throws NoSuchMethodException {
         if (parameters.length == 0) {
             for (RecordComponent component : TypeTable.components(type)) {

@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk;
 
 import java.util.LinkedList;
 
-/** Replaces {@link java.util.concurrent.ConcurrentLinkedQueue}. A page has only one thread. */
+/// Replaces [java.util.concurrent.ConcurrentLinkedQueue]. A page has only one thread.
 @SuppressWarnings("JdkObsolete") // the compiler's ArrayDeque does not work
 public final class ConcurrentLinkedQueue<E> extends LinkedList<E> {
 

@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk;
 
 import java.lang.reflect.InvocationTargetException;
 
-/** Replaces {@link java.lang.reflect.Constructor}, for the constructors of records. */
+/// Replaces [java.lang.reflect.Constructor], for the constructors of records.
 public final class Constructor<T> {
 
     private final int type;

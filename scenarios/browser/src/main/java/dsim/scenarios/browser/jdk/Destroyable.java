@@ -1,6 +1,4 @@
 package dsim.scenarios.browser.jdk;
 
-/**
- * Replaces {@link javax.security.auth.Destroyable}, which the keys of Bouncy Castle implement. No run destroys a key.
- */
+/// Replaces [javax.security.auth.Destroyable], which the keys of Bouncy Castle implement. No run destroys a key.
 public interface Destroyable {}

@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk;
 
 import java.security.GeneralSecurityException;
 
-/** Replaces {@link java.security.DigestException}. */
+/// Replaces [java.security.DigestException].
 public final class DigestException extends GeneralSecurityException {
 
     private static final long serialVersionUID = 1;

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 
-/** A type with type arguments. */
+/// A type with type arguments.
 record GenericType(Class<?> type, ImmutableList<Type> arguments) implements ParameterizedType {
 
     @Override

@@ -1,6 +1,6 @@
 package dsim.scenarios.browser.jdk;
 
-/** Replaces {@link java.util.HexFormat}: lower case digits without delimiters. */
+/// Replaces [java.util.HexFormat]: lower case digits without delimiters.
 public final class HexFormat {
 
     private static final HexFormat PLAIN = new HexFormat();

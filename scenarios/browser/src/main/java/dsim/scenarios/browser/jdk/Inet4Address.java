@@ -1,6 +1,6 @@
 package dsim.scenarios.browser.jdk;
 
-/** Replaces {@link java.net.Inet4Address}. */
+/// Replaces [java.net.Inet4Address].
 public final class Inet4Address extends InetAddress {
 
     Inet4Address(byte... bytes) {

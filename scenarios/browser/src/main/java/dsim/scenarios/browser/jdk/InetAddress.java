@@ -3,7 +3,7 @@ package dsim.scenarios.browser.jdk;
 import com.google.common.base.Joiner;
 import com.google.common.primitives.Bytes;
 
-/** Replaces {@link java.net.InetAddress}: no address is looked up. */
+/// Replaces [java.net.InetAddress]: no address is looked up.
 public abstract class InetAddress {
 
     private final byte[] bytes;

@@ -4,7 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.primitives.Ints;
 import java.util.regex.Pattern;
 
-/** Replaces methods of {@link com.google.common.net.InetAddresses}, for version 4 only. */
+/// Replaces methods of [com.google.common.net.InetAddresses], for version 4 only.
 public final class InetAddressesMethods {
 
     private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";

@@ -5,7 +5,7 @@ import org.bouncycastle.crypto.ExtendedDigest;
 import org.bouncycastle.crypto.digests.SHA1Digest;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 
-/** Replaces {@link java.security.MessageDigest}. */
+/// Replaces [java.security.MessageDigest].
 public final class MessageDigest {
 
     private final ExtendedDigest digest;

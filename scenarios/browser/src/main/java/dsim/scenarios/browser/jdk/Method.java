@@ -4,7 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces {@link java.lang.reflect.Method}: a generated call. */
+/// Replaces [java.lang.reflect.Method]: a generated call.
 public abstract class Method {
 
     private final Class<?> result;

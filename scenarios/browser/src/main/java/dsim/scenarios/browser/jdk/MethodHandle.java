@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk;
 
 import java.util.function.UnaryOperator;
 
-/** Replaces {@link java.lang.invoke.MethodHandle}, with one parameter. */
+/// Replaces [java.lang.invoke.MethodHandle], with one parameter.
 public final class MethodHandle {
 
     private final UnaryOperator<Object> call;

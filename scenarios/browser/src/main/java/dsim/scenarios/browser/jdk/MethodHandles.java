@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk;
 
 import java.nio.ByteOrder;
 
-/** Replaces {@link java.lang.invoke.MethodHandles}. */
+/// Replaces [java.lang.invoke.MethodHandles].
 public final class MethodHandles {
 
     private static final Lookup LOOKUP = new Lookup();
@@ -21,7 +21,7 @@ public final class MethodHandles {
         return new VarHandle();
     }
 
-    /** Replaces {@link java.lang.invoke.MethodHandles.Lookup}. */
+    /// Replaces [java.lang.invoke.MethodHandles.Lookup].
     public static final class Lookup {
 
         private Lookup() {}

@@ -1,6 +1,6 @@
 package dsim.scenarios.browser.jdk;
 
-/** Replaces {@link java.lang.invoke.MethodType}, which nothing reads. */
+/// Replaces [java.lang.invoke.MethodType], which nothing reads.
 public final class MethodType {
 
     private static final MethodType ANY = new MethodType();

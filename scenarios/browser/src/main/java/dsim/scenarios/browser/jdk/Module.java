@@ -1,6 +1,6 @@
 package dsim.scenarios.browser.jdk;
 
-/** Replaces {@link java.lang.Module}. */
+/// Replaces [java.lang.Module].
 public final class Module {
 
     Module() {}

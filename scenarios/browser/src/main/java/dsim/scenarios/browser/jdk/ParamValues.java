@@ -3,13 +3,13 @@ package dsim.scenarios.browser.jdk;
 import dsim.algorithm.Param;
 import java.lang.annotation.Annotation;
 
-/** The values of an annotation, as far as scenarios use them. */
+/// The values of an annotation, as far as scenarios use them.
 @SuppressWarnings("ClassExplicitlyAnnotation") // the reason of this class
 record ParamValues(
         String value, String byDefault, String min, String max, String absent, Param.Unit unit, boolean shared)
         implements Param {
 
-    /** The values are behind the three other parts of a component. */
+    /// The values are behind the three other parts of a component.
     static ParamValues of(String... parts) {
         return new ParamValues(
                 parts[3],

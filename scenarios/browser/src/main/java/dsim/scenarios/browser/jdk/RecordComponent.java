@@ -4,7 +4,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces {@link java.lang.reflect.RecordComponent}. */
+/// Replaces [java.lang.reflect.RecordComponent].
 public final class RecordComponent {
 
     private final Class<?> owner;

@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk;
 
 import org.jspecify.annotations.Nullable;
 
-/** Replaces {@link java.security.Security}. */
+/// Replaces [java.security.Security].
 public final class Security {
 
     private Security() {}

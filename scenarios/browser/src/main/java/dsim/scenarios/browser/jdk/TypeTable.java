@@ -1,7 +1,6 @@
 package dsim.scenarios.browser.jdk;
 
 import com.google.common.collect.ImmutableList;
-import dsim.algorithm.Param;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -10,16 +9,16 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The results of reflection on the records and sealed interfaces of algorithms. */
+/// The results of reflection on the records and sealed interfaces of algorithms.
 public final class TypeTable {
 
-    /** Between the components of a record. */
+    /// Between the components of a record.
     static final String COMPONENT = "\u0001";
 
-    /** Between the parts of a component: its name, its type, its number, and the values of {@link Param}. */
+    /// Between the parts of a component: its name, its type, its number, and the values of [dsim.algorithm.Param].
     static final String PART = "\u0002";
 
-    /** A class, and its index in the generated part. */
+    /// A class, and its index in the generated part.
     private record Entry(Class<?> type, GeneratedTypes part, int index, String description) {}
 
     private static final Map<Integer, Entry> ENTRIES = new HashMap<>();
@@ -27,7 +26,7 @@ public final class TypeTable {
 
     private TypeTable() {}
 
-    /** Adds a part. */
+    /// Adds a part.
     public static void add(GeneratedTypes part) {
         Class<?>[] types = part.types();
         int[] numbers = part.numbers();
@@ -83,9 +82,7 @@ public final class TypeTable {
         return new RecordComponent(owner, parts[0], type, annotation(parts), accessor);
     }
 
-    /**
-     * After the three parts that every component has, a switch has its revision, and a parameter has several values.
-     */
+    /// After the three parts that every component has, a switch has its revision, and a parameter has several values.
     private static @Nullable Annotation annotation(String[] parts) {
         return switch (parts.length) {
             case 3 -> null;
@@ -102,7 +99,7 @@ public final class TypeTable {
         return entry(type).part().parse(entry(type).index(), text);
     }
 
-    /** Reads types such as {@code 12<3,4>}: indexes of classes. */
+    /// Reads types such as `12<3,4>`: indexes of classes.
     private static final class TypeReader {
 
         private final String text;

@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk;
 
 import com.google.common.primitives.Longs;
 
-/** Replaces {@link java.lang.invoke.VarHandle}: reads 8 bytes of an array, the most significant one first. */
+/// Replaces [java.lang.invoke.VarHandle]: reads 8 bytes of an array, the most significant one first.
 public final class VarHandle {
 
     VarHandle() {}

@@ -9,7 +9,7 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Small pieces of bytecode. */
+/// Small pieces of bytecode.
 final class Code {
 
     private Code() {}
@@ -20,7 +20,7 @@ final class Code {
         return list;
     }
 
-    /** A call of a static method of the runtime. */
+    /// A call of a static method of the runtime.
     static MethodInsnNode call(Class<?> owner, String name, String descriptor) {
         return new MethodInsnNode(Opcodes.INVOKESTATIC, Type.getInternalName(owner), name, descriptor);
     }

@@ -18,7 +18,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Applies the rules to the methods of one class. */
+/// Applies the rules to the methods of one class.
 final class HookInserter {
 
     private static final String THREAD = "java/lang/Thread";
@@ -29,7 +29,7 @@ final class HookInserter {
     private final ClassLoader classes;
     private boolean hasChanged;
 
-    /** The caller is what {@link Hook#in} names the class. The loader serves to read the superclasses. */
+    /// The caller is what [Hook#in] names the class. The loader serves to read the superclasses.
     HookInserter(Rules rules, ClassNode type, String caller, ClassLoader classes) {
         this.caller = caller;
         this.rules = rules;
@@ -57,7 +57,7 @@ final class HookInserter {
                         method.desc));
     }
 
-    /** Applies the rules about the method itself. They enclose its monitor, so that has to be explicit by now. */
+    /// Applies the rules about the method itself. They enclose its monitor, so that has to be explicit by now.
     void atMethod(MethodNode method) {
         if (!rules.hasTarget(method.name) || (method.access & Opcodes.ACC_ABSTRACT) != 0) {
             return;
@@ -85,7 +85,7 @@ final class HookInserter {
         return code;
     }
 
-    /** Applies the rules about what the method calls, also through a reference such as {@code System::nanoTime}. */
+    /// Applies the rules about what the method calls, also through a reference such as `System::nanoTime`.
     void atCalls(MethodNode method) {
         for (AbstractInsnNode at : method.instructions.toArray()) {
             if (at instanceof MethodInsnNode call && rules.hasTarget(call.name)) {
@@ -105,7 +105,7 @@ final class HookInserter {
         }
     }
 
-    /** Redirects a lambda to a hook. The captured values must have exactly the types that the hook takes. */
+    /// Redirects a lambda to a hook. The captured values must have exactly the types that the hook takes.
     static void redirect(InvokeDynamicInsnNode lambda, MethodInsnNode hook) {
         lambda.bsmArgs[1] = new Handle(Opcodes.H_INVOKESTATIC, hook.owner, hook.name, hook.desc, false);
         Type[] captured = Arrays.copyOf(Type.getArgumentTypes(hook.desc), Type.getArgumentCount(lambda.desc));
@@ -124,7 +124,7 @@ final class HookInserter {
         return find(Hook.Place.CALL, declared).stream().findFirst().map(Rule::call);
     }
 
-    /** In a subclass of {@code Thread}, the call {@code sleep(5)} names the subclass. */
+    /// In a subclass of `Thread`, the call `sleep(5)` names the subclass.
     private boolean inheritsFromThread(@Nullable String owner, MethodInsnNode call) {
         if (owner == null || owner.equals(THREAD) || !call.name.matches("sleep|yield|holdsLock")) {
             return THREAD.equals(owner);
@@ -136,7 +136,7 @@ final class HookInserter {
                 .orElse(false);
     }
 
-    /** Moves the arguments to new variables, and loads them again. */
+    /// Moves the arguments to new variables, and loads them again.
     private static InsnList replaceArguments(Rule rule, MethodInsnNode call, int firstFreeSlot) {
         InsnList code = new InsnList();
         int slot = firstFreeSlot;

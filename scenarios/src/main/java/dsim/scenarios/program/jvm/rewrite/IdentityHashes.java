@@ -9,17 +9,15 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/**
- * Passes each hash that may be an identity hash through {@link Identities}. The JVM requires that the method itself
- * stays native.
- */
+/// Passes each hash that may be an identity hash through [Identities]. The JVM requires that the method itself stays
+/// native.
 final class IdentityHashes {
 
     private static final String OF_OBJECT = "(Ljava/lang/Object;)I";
 
     private IdentityHashes() {}
 
-    /** Returns whether the method has changed. */
+    /// Returns whether the method has changed.
     static boolean insert(MethodNode method) {
         boolean hasAny = false;
         for (AbstractInsnNode at : method.instructions.toArray()) {

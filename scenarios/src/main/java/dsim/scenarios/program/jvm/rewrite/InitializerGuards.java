@@ -28,7 +28,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/** Makes the classes of a program call {@link Initializers}. */
+/// Makes the classes of a program call [Initializers].
 final class InitializerGuards {
 
     private static final String INITIALIZER = "<clinit>";
@@ -37,16 +37,14 @@ final class InitializerGuards {
     private final boolean includesSuperclasses;
     private final Map<String, List<String>> initializers = new HashMap<>();
 
-    /** The loader serves to read the classes. */
+    /// The loader serves to read the classes.
     InitializerGuards(ClassLoader classes, boolean includesSuperclasses) {
         this.includesSuperclasses = includesSuperclasses;
         this.classes = classes;
     }
 
-    /**
-     * The class of a lambda is not rewritten. So a reference such as {@code Worker::new} gets a method, which can have
-     * a guard.
-     */
+    /// The class of a lambda is not rewritten. So a reference such as `Worker::new` gets a method, which can have a
+    /// guard.
     void bridgeReferences(ClassNode type) {
         for (MethodNode method : List.copyOf(type.methods)) {
             int line = 0;
@@ -121,7 +119,7 @@ final class InitializerGuards {
         }
     }
 
-    /** The class that an instruction initializes; empty if there is none. */
+    /// The class that an instruction initializes; empty if there is none.
     private static String neededBy(AbstractInsnNode at) {
         return switch (at.getOpcode()) {
             case Opcodes.GETSTATIC, Opcodes.PUTSTATIC -> ((FieldInsnNode) at).owner;
@@ -131,10 +129,8 @@ final class InitializerGuards {
         };
     }
 
-    /**
-     * Frames name an object under construction by the label before its instruction, so they get a new one behind the
-     * guard.
-     */
+    /// Frames name an object under construction by the label before its instruction, so they get a new one behind the
+    /// guard.
     private static void guardCreation(MethodNode method, AbstractInsnNode creation, InsnList guard) {
         Set<Object> labels = new HashSet<>();
         for (AbstractInsnNode at = creation.getPrevious(); at != null && at.getOpcode() < 0; at = at.getPrevious()) {
@@ -152,7 +148,7 @@ final class InitializerGuards {
         }
     }
 
-    /** The classes whose static initializers run when a class is initialized. */
+    /// The classes whose static initializers run when a class is initialized.
     private List<String> initializersOf(String name) {
         List<String> found = new ArrayList<>();
         Optional<ClassNode> type =
@@ -166,7 +162,7 @@ final class InitializerGuards {
         return found;
     }
 
-    /** No program has this text for a monitor of its own. */
+    /// No program has this text for a monitor of its own.
     private static InsnList call(String method, String className) {
         return Code.of(
                 new LdcInsnNode(className + "." + INITIALIZER),

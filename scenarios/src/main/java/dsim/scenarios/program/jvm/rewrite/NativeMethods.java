@@ -16,13 +16,13 @@ import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Refuses the native methods for sockets, files and processes that are neither replaced nor listed as harmless. */
+/// Refuses the native methods for sockets, files and processes that are neither replaced nor listed as harmless.
 final class NativeMethods {
 
     private static final Pattern GUARDED =
             Pattern.compile("(java/net|sun/net|jdk/net|sun/nio|java/io|java/lang/Process).*");
 
-    /** The harmless native methods, such as {@code java/io/FileDescriptor.close}. */
+    /// The harmless native methods, such as `java/io/FileDescriptor.close`.
     private final Set<String> harmless = new HashSet<>();
 
     NativeMethods() throws IOException {
@@ -35,7 +35,7 @@ final class NativeMethods {
         }
     }
 
-    /** Returns whether the method is refused now. */
+    /// Returns whether the method is refused now.
     boolean guard(ClassNode type, MethodNode method) {
         if ((method.access & Opcodes.ACC_NATIVE) == 0
                 || !GUARDED.matcher(type.name).matches()) {

@@ -2,7 +2,7 @@ package dsim.scenarios.program.jvm.rewrite;
 
 import dsim.sim.socket.ProgramException;
 
-/** The flags of the system call {@code open} on this operating system, as the JDK knows them. */
+/// The flags of the system call `open` on this operating system, as the JDK knows them.
 public record OpenFlags(int truncating, int synchronous) {
 
     private static final String CONSTANTS = "sun/nio/fs/UnixConstants";

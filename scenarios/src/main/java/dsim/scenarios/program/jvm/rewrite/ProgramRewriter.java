@@ -28,10 +28,8 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/**
- * Rewrites the classes of a program and of its libraries. They get the same changes as the JDK's classes; in addition,
- * loops are counted and threads can be stopped.
- */
+/// Rewrites the classes of a program and of its libraries. They get the same changes as the JDK's classes; in addition,
+/// loops are counted and threads can be stopped.
 public final class ProgramRewriter {
 
     private final Rules rules;
@@ -39,7 +37,7 @@ public final class ProgramRewriter {
     private final ClassLoader classes;
     private final InitializerGuards initializers;
 
-    /** The loader serves to read the superclasses. */
+    /// The loader serves to read the superclasses.
     public ProgramRewriter(ClassLoader classes, Edition edition) throws IOException {
         this.rules = RuntimeClasses.rules(edition);
         this.edition = edition;
@@ -47,12 +45,10 @@ public final class ProgramRewriter {
         this.initializers = new InitializerGuards(classes, edition.has(Behaviour.GUARDED_LIBRARY_INITIALIZERS));
     }
 
-    /**
-     * Rewrites a class.
-     *
-     * @param isOwn whether it is the user's, and not of a library
-     * @throws IllegalArgumentException if the bytes are no class file that ASM knows
-     */
+    /// Rewrites a class.
+    ///
+    /// @param isOwn whether it is the user's, and not of a library
+    /// @throws IllegalArgumentException if the bytes are no class file that ASM knows
     public byte[] rewrite(byte[] bytes, boolean isOwn) {
         Set<String> tooLarge = new HashSet<>();
         while (true) {
@@ -105,7 +101,7 @@ public final class ProgramRewriter {
         return writer.toByteArray();
     }
 
-    /** The reflection that calls {@code main} needs memory to pass an {@code OutOfMemoryError} on. */
+    /// The reflection that calls `main` needs memory to pass an `OutOfMemoryError` on.
     private static void watchMemory(ClassNode type, MethodNode method) {
         VirtualMonitors.enclose(type, method, Code.of(Code.call(Memory.class, "takeReserve", "()V")), InsnList::new);
         method.instructions.insertBefore(
@@ -115,7 +111,7 @@ public final class ProgramRewriter {
                         Code.call(Memory.class, "beforeReporting", "(Ljava/lang/Throwable;)V")));
     }
 
-    /** The head of each loop, with the work of a round. */
+    /// The head of each loop, with the work of a round.
     private static Map<LabelNode, Integer> loops(InsnList code, boolean isOwn) {
         Map<LabelNode, Integer> heads = new LinkedHashMap<>();
         for (AbstractInsnNode at : code) {
@@ -129,7 +125,7 @@ public final class ProgramRewriter {
         return heads;
     }
 
-    /** Whether a loop iterates, or ends its rounds with a step such as {@code i++} or {@code i += n}. */
+    /// Whether a loop iterates, or ends its rounds with a step such as `i++` or `i += n`.
     private static boolean advances(JumpInsnNode back) {
         for (AbstractInsnNode at = back.label; !(at instanceof JumpInsnNode); at = at.getNext()) {
             if (at instanceof MethodInsnNode call
@@ -144,7 +140,7 @@ public final class ProgramRewriter {
         return last.getOpcode() == Opcodes.IINC || (before >= Opcodes.IADD && before <= Opcodes.LDIV);
     }
 
-    /** At the head: before a conditional jump, a thread would nap between a test and the act that depends on it. */
+    /// At the head: before a conditional jump, a thread would nap between a test and the act that depends on it.
     private static void charge(InsnList code, LabelNode head, int work) {
         AbstractInsnNode first = head;
         while (first.getOpcode() < 0
@@ -171,9 +167,7 @@ public final class ProgramRewriter {
         }
     }
 
-    /**
-     * Where another thread may come in between: before a store, a monitor, or a call that does not just build a value.
-     */
+    /// Where another thread may come in between: before a store, a monitor, or a call that does not just build a value.
     private static boolean isPlace(AbstractInsnNode at) {
         int opcode = at.getOpcode();
         if (at instanceof MethodInsnNode call) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** The rules of all hooks of the runtime. It notes which of them have been used. */
+/// The rules of all hooks of the runtime. It notes which of them have been used.
 final class Rules {
 
     private final ImmutableListMultimap<String, Rule> byName;
@@ -35,11 +35,9 @@ final class Rules {
         return byName.containsKey(name);
     }
 
-    /**
-     * The rules for a method, one for each hook, and those for one caller first.
-     *
-     * @param caller the class that is being rewritten
-     */
+    /// The rules for a method, one for each hook, and those for one caller first.
+    ///
+    /// @param caller the class that is being rewritten
     List<Rule> find(Hook.Place place, String caller, MethodInsnNode target) {
         Map<Method, Rule> found = new LinkedHashMap<>();
         for (Rule rule : byName.get(target.name)) {

@@ -27,7 +27,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
-/** The classes of {@code dsim.node}, as they are in dsim's own jar or directory. */
+/// The classes of `dsim.node`, as they are in dsim's own jar or directory.
 public final class RuntimeClasses {
 
     private static final String RUNTIME = "dsim/node/";
@@ -35,7 +35,7 @@ public final class RuntimeClasses {
 
     private RuntimeClasses() {}
 
-    /** Changes with the runtime and with the code that compiles and rewrites classes. */
+    /// Changes with the runtime and with the code that compiles and rewrites classes.
     public static String fingerprint() throws IOException {
         Hasher hash = Hashing.sha256().newHasher();
         for (String file : Iterables.concat(filesBelow(RUNTIME), filesBelow(REWRITER))) {
@@ -44,14 +44,14 @@ public final class RuntimeClasses {
         return hash.hash().toString();
     }
 
-    /** The packages, which other modules have to see. */
+    /// The packages, which other modules have to see.
     public static ImmutableSet<String> packages() throws IOException {
         return filesBelow(RUNTIME).stream()
                 .map(file -> file.substring(0, file.lastIndexOf('/')).replace('/', '.'))
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    /** The class files for {@code java.base}, by their paths. */
+    /// The class files for `java.base`, by their paths.
     static Map<String, byte[]> installed() throws IOException {
         Map<String, String> names = ImmutableMap.of(Type.getInternalName(Unsafe.class), "jdk/internal/misc/Unsafe");
         Map<String, byte[]> classes = new TreeMap<>();
@@ -74,7 +74,7 @@ public final class RuntimeClasses {
                 edition);
     }
 
-    /** The class is not initialized, which only works in a node. */
+    /// The class is not initialized, which only works in a node.
     private static Class<?> load(String file) {
         try {
             return Class.forName(file.replace(".class", "").replace('/', '.'), false, Hook.class.getClassLoader());

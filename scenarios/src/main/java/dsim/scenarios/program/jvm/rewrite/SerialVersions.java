@@ -6,12 +6,12 @@ import org.objectweb.asm.commons.SerialVersionUIDAdder;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
 
-/** The default {@code serialVersionUID} depends on which methods are synchronized, and rewritten ones are not. */
+/// The default `serialVersionUID` depends on which methods are synchronized, and rewritten ones are not.
 final class SerialVersions {
 
     private SerialVersions() {}
 
-    /** Lets a class declare the number that it has before it is rewritten, if that would change. */
+    /// Lets a class declare the number that it has before it is rewritten, if that would change.
     static void keep(ClassNode type, ClassLoader classes) {
         boolean isSynchronized = type.methods.stream().anyMatch(each -> (each.access & Opcodes.ACC_SYNCHRONIZED) != 0);
         if (isSynchronized && !"java/lang/Record".equals(type.superName) && maySerialize(type, classes)) {

@@ -18,12 +18,12 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Replaces the JVM's monitors with the runtime's own monitors. */
+/// Replaces the JVM's monitors with the runtime's own monitors.
 final class VirtualMonitors {
 
     private VirtualMonitors() {}
 
-    /** Returns whether the method has had any. */
+    /// Returns whether the method has had any.
     static boolean insert(ClassNode type, MethodNode method) {
         boolean hasAny = false;
         for (AbstractInsnNode at : method.instructions.toArray()) {
@@ -46,7 +46,7 @@ final class VirtualMonitors {
         return hasAny;
     }
 
-    /** Puts code before the body of a method, and other code wherever it ends, also by an exception. */
+    /// Puts code before the body of a method, and other code wherever it ends, also by an exception.
     static void enclose(ClassNode type, MethodNode method, InsnList prologue, Supplier<InsnList> epilogue) {
         LabelNode start = new LabelNode();
         LabelNode handler = new LabelNode();

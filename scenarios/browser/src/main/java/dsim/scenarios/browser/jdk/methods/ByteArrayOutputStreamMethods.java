@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk.methods;
 
 import java.io.ByteArrayOutputStream;
 
-/** Replaces methods of {@link ByteArrayOutputStream}. */
+/// Replaces methods of [ByteArrayOutputStream].
 public final class ByteArrayOutputStreamMethods {
 
     private ByteArrayOutputStreamMethods() {}

@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk.methods;
 
 import java.nio.ByteBuffer;
 
-/** Replaces methods of {@link ByteBuffer}. */
+/// Replaces methods of [ByteBuffer].
 public final class ByteBufferMethods {
 
     private ByteBufferMethods() {}

@@ -1,6 +1,6 @@
 package dsim.scenarios.browser.jdk.methods;
 
-/** Replaces methods of {@link Character}. */
+/// Replaces methods of [Character].
 public final class CharacterMethods {
 
     private CharacterMethods() {}

@@ -6,7 +6,7 @@ import org.bouncycastle.asn1.x9.X9ECPoint;
 import org.bouncycastle.math.ec.ECCurve;
 import org.bouncycastle.math.ec.custom.sec.SecP256K1Curve;
 
-/** Replaces methods of {@link org.bouncycastle.crypto.ec.CustomNamedCurves}, which refers to all curves. */
+/// Replaces methods of [org.bouncycastle.crypto.ec.CustomNamedCurves], which refers to all curves.
 public final class CustomNamedCurvesMethods {
 
     private static final String GENERATOR = "0479be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798"

@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk.methods;
 
 import java.time.Duration;
 
-/** Replaces methods of {@link Duration}. */
+/// Replaces methods of [Duration].
 @SuppressWarnings({"JavaDurationGetSecondsGetNano", "JavaDurationGetSecondsToToSeconds"}) // the others are missing
 public final class DurationMethods {
 

@@ -1,9 +1,7 @@
 package dsim.scenarios.browser.jdk.methods;
 
-/**
- * Replaces methods of {@link org.apache.commons.math3.util.FastMath}, whose large tables would be part of every page.
- * The results may differ in the last bit, so the events of a run must not depend on them.
- */
+/// Replaces methods of [org.apache.commons.math3.util.FastMath], whose large tables would be part of every page. The
+/// results may differ in the last bit, so the events of a run must not depend on them.
 public final class FastMathMethods {
 
     private FastMathMethods() {}

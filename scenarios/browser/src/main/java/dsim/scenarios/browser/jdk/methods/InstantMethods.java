@@ -3,7 +3,7 @@ package dsim.scenarios.browser.jdk.methods;
 import com.google.common.base.Strings;
 import java.time.Instant;
 
-/** Replaces methods of {@link Instant}. */
+/// Replaces methods of [Instant].
 public final class InstantMethods {
 
     private static final int SECONDS_PER_DAY = 86_400;
@@ -12,12 +12,10 @@ public final class InstantMethods {
 
     private InstantMethods() {}
 
-    /**
-     * A text such as {@code 2000-01-01T00:00:00Z}, in the years 0 to 9999. That of the compiler's library has all
-     * calendars and time zones with it.
-     *
-     * <p>Source of the date: H. Hinnant, <i>chrono-Compatible Low-Level Date Algorithms</i>, {@code civil_from_days}.
-     */
+    /// A text such as `2000-01-01T00:00:00Z`, in the years 0 to 9999. That of the compiler's library has all calendars
+    /// and time zones with it.
+    ///
+    /// Source of the date: H. Hinnant, _chrono-Compatible Low-Level Date Algorithms_, `civil_from_days`.
     public static String toString(Instant instant) {
         long day = Math.floorDiv(instant.getEpochSecond(), SECONDS_PER_DAY) + 719_468; // since March 1st of the year 0
         int second = (int) Math.floorMod(instant.getEpochSecond(), (long) SECONDS_PER_DAY);
@@ -42,7 +40,7 @@ public final class InstantMethods {
                 + "Z";
     }
 
-    /** Nothing, or three, six or nine digits. */
+    /// Nothing, or three, six or nine digits.
     private static String fraction(int nanos) {
         if (nanos == 0) {
             return "";

@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk.methods;
 
 import com.google.common.primitives.UnsignedInts;
 
-/** Replaces methods of {@link Integer}. */
+/// Replaces methods of [Integer].
 public final class IntegerMethods {
 
     private IntegerMethods() {}

@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk.methods;
 
 import com.google.common.primitives.UnsignedLongs;
 
-/** Replaces methods of {@link Long}. */
+/// Replaces methods of [Long].
 public final class LongMethods {
 
     private LongMethods() {}

@@ -7,7 +7,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
-/** Replaces methods of {@link Matcher}. */
+/// Replaces methods of [Matcher].
 public final class MatcherMethods {
 
     private MatcherMethods() {}

@@ -1,13 +1,13 @@
 package dsim.scenarios.browser.jdk.methods;
 
-/** Replaces methods of {@link Math}. */
+/// Replaces methods of [Math].
 public final class MathMethods {
 
     private static final long LOW = 0xffffffffL;
 
     private MathMethods() {}
 
-    /** The upper half of the 128 bits of a product, by the multiplication of halves. */
+    /// The upper half of the 128 bits of a product, by the multiplication of halves.
     public static long multiplyHigh(long one, long other) {
         long oneHigh = one >> 32;
         long oneLow = one & LOW;

@@ -10,7 +10,7 @@ import java.util.PrimitiveIterator;
 import java.util.Spliterator;
 import java.util.function.Consumer;
 
-/** Replaces methods of {@link java.util.Spliterators}. */
+/// Replaces methods of [java.util.Spliterators].
 public final class SpliteratorsMethods {
 
     private SpliteratorsMethods() {}

@@ -2,7 +2,7 @@ package dsim.scenarios.browser.jdk.methods;
 
 import org.jspecify.annotations.Nullable;
 
-/** Replaces methods of {@link StackTraceElement}. */
+/// Replaces methods of [StackTraceElement].
 public final class StackTraceElementMethods {
 
     private StackTraceElementMethods() {}

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces methods of {@link String}. */
+/// Replaces methods of [String].
 public final class StringMethods {
 
-    /** Flags, width, digits behind the point, and the conversion. */
+    /// Flags, width, digits behind the point, and the conversion.
     private static final Pattern DIRECTIVE = Pattern.compile("%([-0,]*)([0-9]*)(?:\\.([0-9]+))?([a-zA-Z%])");
 
     private static final int DIGITS = 6;
@@ -27,10 +27,8 @@ public final class StringMethods {
         return format(Locale.ROOT, format, arguments);
     }
 
-    /**
-     * Replaces TeaVM's {@code format}, which would add all languages, currencies and calendars to the page. Any locale
-     * is {@link Locale#ROOT}.
-     */
+    /// Replaces TeaVM's `format`, which would add all languages, currencies and calendars to the page. Any locale is
+    /// [Locale#ROOT].
     public static String format(Locale locale, String format, Object... arguments) {
         Matcher directive = DIRECTIVE.matcher(format);
         StringBuilder text = new StringBuilder();
@@ -83,7 +81,7 @@ public final class StringMethods {
         };
     }
 
-    /** A number such as {@code 1.234e-05}. */
+    /// A number such as `1.234e-05`.
     private static String scientific(double value, int digits) {
         BigDecimal rounded = BigDecimal.valueOf(value).round(new MathContext(digits + 1, RoundingMode.HALF_UP));
         String all = Strings.padEnd(rounded.unscaledValue().abs().toString(), digits + 1, '0');
