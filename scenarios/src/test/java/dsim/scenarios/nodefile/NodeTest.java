@@ -327,6 +327,22 @@ class NodeTest {
     }
 
     @Test
+    void isDrawnOnlyWhereItsFieldsChange() throws IOException {
+        write(PING, """
+                boolean hasHeard;
+                public void onStart() { sendAll(new Message()); }
+                public void onMessage(Address from, Message message) { hasHeard = true; }""");
+
+        String diagram =
+                folder.expect(0, "export", "Mine.java", "--format", "mermaid").out();
+
+        assertEquals(
+                2 * 8,
+                diagram.lines().filter(line -> line.contains("Note over")).count(),
+                diagram);
+    }
+
+    @Test
     void showsItsFieldsInTheTrailOfALongRun() throws IOException {
         write(PING, """
                 int seen;
