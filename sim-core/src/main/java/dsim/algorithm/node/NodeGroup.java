@@ -26,6 +26,10 @@ record NodeGroup(
 
     /// The position of a node; -1 for any other address.
     int indexOf(Address address) {
+        int hint = address.index();
+        if (hint >= 0 && hint < nodes.size() && nodes.get(hint).equals(address)) {
+            return hint;
+        }
         Integer index = indexes.get(address);
         return index == null ? -1 : index;
     }
