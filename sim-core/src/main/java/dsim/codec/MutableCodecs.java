@@ -1,8 +1,9 @@
 package dsim.codec;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
-import com.google.common.primitives.UnsignedBytes;
+import dsim.codec.RecordCodec.Component;
 import java.lang.reflect.Array;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,26 +16,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The schemas of arrays and of the JDK's collections, which a [Copied] record may contain.
 ///
-/// The order of a hash table may differ between processes. So sets and maps are encoded in ascending order of their
-/// elements or keys. Records have no natural order, and are sorted by their encodings.
+/// A decoded collection behaves like the original: it has the same order, and stays sorted if the original was sorted.
+/// So the encoding is one byte for the kind of collection, followed by the elements in their order.
 final class MutableCodecs {
 
-    /// A declared type is read as the first of these collections that fits it.
-    @SuppressWarnings("JdkObsolete") // the user has declared a LinkedList
-    private static final ImmutableList<Supplier<Collection<Object>>> COLLECTIONS =
-            ImmutableList.of(ArrayList::new, ArrayDeque::new, LinkedList::new, LinkedHashSet::new, TreeSet::new);
+    /// The collections of a type, and the factory of their copies.
+    private record Kind<C>(Class<?> type, Supplier<C> factory) {}
 
-    private static final ImmutableList<Supplier<Map<Object, Object>>> MAPS =
-            ImmutableList.of(LinkedHashMap::new, TreeMap::new);
+    /// A collection has the first kind that fits it. The positions in these two lists are a stored format.
+    @SuppressWarnings("JdkObsolete") // the user has chosen a LinkedList
+    private static final ImmutableList<Kind<Collection<Object>>> COLLECTIONS = ImmutableList.of(
+            new Kind<>(SortedSet.class, TreeSet::new),
+            new Kind<>(Set.class, LinkedHashSet::new),
+            new Kind<>(PriorityQueue.class, PriorityQueue::new),
+            new Kind<>(LinkedList.class, LinkedList::new),
+            new Kind<>(Queue.class, ArrayDeque::new),
+            new Kind<>(Collection.class, ArrayList::new));
+
+    private static final ImmutableList<Kind<Map<Object, Object>>> MAPS =
+            ImmutableList.of(new Kind<>(SortedMap.class, TreeMap::new), new Kind<>(Map.class, LinkedHashMap::new));
 
     private MutableCodecs() {}
 
@@ -57,57 +70,60 @@ final class MutableCodecs {
 
     /// The schema of a collection; empty if dsim cannot create a collection of this type.
     static Optional<Schema> collection(Class<?> type, Schema element) {
-        Comparator<Object> order = orderOf(element);
-        Function<Object, List<?>> toElements = value -> {
-            if (value instanceof PriorityQueue) {
-                throw new IllegalArgumentException("a copy of a PriorityQueue would lose its order: use a List");
-            }
-            List<Object> elements = new ArrayList<>((Collection<?>) value);
-            elements.forEach(MutableCodecs::requirePresent);
-            if (value instanceof Set) {
-                elements.sort(order);
-            }
-            return elements;
-        };
-        return firstOfType(COLLECTIONS, type)
-                .map(factory -> new CollectionCodec(type, element, toElements, elements -> {
-                    Collection<Object> copy = factory.get();
-                    copy.addAll(elements);
-                    return copy;
-                }));
+        Function<Object, Object> toElements = value -> ((Collection<?>) value)
+                .stream().map(MutableCodecs::requirePresent).toList();
+        return withKind(type, COLLECTIONS, element, toElements, Collection::add);
     }
 
     /// The schema of a map; empty if dsim cannot create a map of this type.
     static Optional<Schema> map(Class<?> type, Schema key, Schema value) {
-        Comparator<Object> order = orderOf(key);
-        Function<Object, List<?>> toEntries = map -> ((Map<?, ?>) map)
+        Function<Object, Object> toEntries = map -> ((Map<?, ?>) map)
                 .entrySet().stream()
                         .map(entry ->
                                 Maps.immutableEntry(requirePresent(entry.getKey()), requirePresent(entry.getValue())))
-                        .sorted(Map.Entry.comparingByKey(order))
                         .toList();
-        return firstOfType(MAPS, type)
-                .map(factory -> new CollectionCodec(type, StandardCodecs.entry(key, value), toEntries, entries -> {
-                    Map<Object, Object> copy = factory.get();
-                    for (Object each : entries) {
-                        Map.Entry<?, ?> entry = (Map.Entry<?, ?>) each;
-                        copy.put(entry.getKey(), entry.getValue());
-                    }
-                    return copy;
-                }));
+        return withKind(type, MAPS, StandardCodecs.entry(key, value), toEntries, (copy, each) -> {
+            Map.Entry<?, ?> entry = (Map.Entry<?, ?>) each;
+            copy.put(entry.getKey(), entry.getValue());
+        });
     }
 
-    private static <T> Optional<Supplier<T>> firstOfType(List<Supplier<T>> factories, Class<?> type) {
-        return factories.stream().filter(each -> type.isInstance(each.get())).findFirst();
+    private static <C> Optional<Schema> withKind(
+            Class<?> type,
+            List<Kind<C>> kinds,
+            Schema element,
+            Function<Object, Object> toElements,
+            BiConsumer<C, Object> add) {
+        if (kinds.stream().noneMatch(kind -> type.isInstance(kind.factory().get()))) {
+            return Optional.empty();
+        }
+        Function<Object, @Nullable Object> toKind = value -> {
+            requireNaturalOrder(value);
+            return (byte) Iterables.indexOf(kinds, kind -> kind.type().isInstance(value));
+        };
+        ImmutableList<Component> parts = ImmutableList.of(
+                new Component(
+                        type, "kind", toKind, StandardCodecs.of(byte.class).orElseThrow()),
+                new Component(type, "elements", toElements::apply, StandardCodecs.list(element)));
+        RecordCodec.Constructor create = values -> {
+            C copy = kinds.get((byte) values[0]).factory().get();
+            ((List<?>) values[1]).forEach(each -> add.accept(copy, each));
+            return type.cast(copy);
+        };
+        return Optional.of(new RecordCodec(type, parts, create, null));
     }
 
-    @SuppressWarnings("unchecked") // only the enums of a sealed interface differ in their class
-    private static Comparator<Object> orderOf(Schema element) {
-        Comparator<Object> byEncoding =
-                Comparator.comparing(element::encode, UnsignedBytes.lexicographicalComparator());
-        return (one, other) -> one instanceof Comparable && !(one instanceof Record) && !(element instanceof UnionCodec)
-                ? ((Comparable<Object>) one).compareTo(other)
-                : byEncoding.compare(one, other);
+    private static void requireNaturalOrder(Object collection) {
+        Comparator<?> order = switch (collection) {
+            case SortedSet<?> set -> set.comparator();
+            case SortedMap<?, ?> map -> map.comparator();
+            case PriorityQueue<?> queue -> queue.comparator();
+            default -> null;
+        };
+        if (order != null && !order.equals(Comparator.naturalOrder())) {
+            throw new IllegalArgumentException("a copy of a collection would lose its comparator:"
+                    + " let the elements implement Comparable, or use a List");
+        }
     }
 
     private static Object requirePresent(@Nullable Object element) {
