@@ -2,9 +2,11 @@ package dsim.scenarios.nodefile;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.algorithm.Node;
 import dsim.scenarios.nodefile.NodeBytecode.Call;
 import dsim.scenarios.nodefile.NodeBytecode.Mistake;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +16,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -60,6 +63,9 @@ final class NodeMistakes {
                     "util/concurrent/CompletableFuture\\.(\\w+Async|get|join)\\(",
                     "util/[\\w/]+\\.parallel(Stream)?\\("),
             new Ban(
+                    "the order of this table may differ from run to run: use HashMap or HashSet, since a node has no threads",
+                    "util/(Hashtable|IdentityHashMap|WeakHashMap|concurrent/ConcurrentHashMap)\\.(<init>|newKeySet)"),
+            new Ban(
                     "this would end dsim, and not the node: return from the handler, and set no further timer",
                     "lang/(System|Runtime)\\.(exit|halt)\\("));
 
@@ -96,10 +102,17 @@ final class NodeMistakes {
     }
 
     private void search(ClassNode type, MethodNode method) {
+        boolean isIgnored = isCheckOrMetric(method) && !isNode(type);
         int line = 1;
         for (AbstractInsnNode instruction : method.instructions) {
             if (instruction instanceof LineNumberNode number) {
                 line = number.line;
+                if (isIgnored) {
+                    found.add(new Mistake(
+                            line,
+                            "dsim would never call this check or metric: move it into the class that extends Node"));
+                    return;
+                }
             }
             Optional<String> advice = instruction instanceof FieldInsnNode field
                     ? ofField(type, method, field)
@@ -112,12 +125,37 @@ final class NodeMistakes {
         }
     }
 
-    private static Optional<String> ofCall(Call call) {
+    private boolean isNode(ClassNode type) {
+        ClassNode parent = classes.get(type.superName);
+        return parent == null ? type.superName.equals(Type.getInternalName(Node.class)) : isNode(parent);
+    }
+
+    private Optional<String> ofCall(Call call) {
+        if (call.name().equals("hashCode") && hasIdentityHash(call.owner(), new HashSet<>())) {
+            return Optional.of(
+                    "the hashCode of an enum, or of a record with an enum, differs from run to run: hash the enum's name()");
+        }
         String text = call.owner() + "." + call.name() + call.descriptor();
         return BANS.stream()
                 .filter(ban -> ban.calls().matcher(text).matches())
                 .map(Ban::advice)
                 .findFirst();
+    }
+
+    /// Whether a class of the file is an enum, or a record whose generated `hashCode` includes an enum.
+    private boolean hasIdentityHash(String name, Set<String> seen) {
+        ClassNode type = classes.get(name);
+        if (type == null || !seen.add(name)) {
+            return false;
+        }
+        boolean hasGeneratedHash = type.recordComponents != null
+                && type.methods.stream()
+                        .anyMatch(each -> each.name.equals("hashCode") && (each.access & Opcodes.ACC_FINAL) != 0);
+        return (type.access & Opcodes.ACC_ENUM) != 0
+                || (hasGeneratedHash
+                        && type.recordComponents.stream()
+                                .anyMatch(each -> hasIdentityHash(
+                                        Type.getType(each.descriptor).getInternalName(), seen)));
     }
 
     private Optional<String> ofField(ClassNode type, MethodNode method, FieldInsnNode field) {
@@ -149,8 +187,7 @@ final class NodeMistakes {
     /// Whether an assignment stores a value that cannot change.
     private boolean isConstant(FieldInsnNode assignment) {
         Type type = Type.getType(assignment.desc);
-        if (type.getSort() < Type.ARRAY
-                || CONSTANT_TYPE.matcher(type.getInternalName()).matches()) {
+        if (isConstant(type, new HashSet<>())) {
             return true;
         }
         AbstractInsnNode source = assignment.getPrevious();
@@ -158,17 +195,36 @@ final class NodeMistakes {
             source = source.getPrevious();
         }
         return switch (source) {
-            case MethodInsnNode call when call.name.equals("<init>") -> hasOnlyFinalFields(call.owner);
+            case MethodInsnNode call
+            when call.name.equals("<init>") -> isConstant(Type.getObjectType(call.owner), new HashSet<>());
             case MethodInsnNode call
             when CONSTANT_FACTORY.matcher(call.owner + "." + call.name).matches() -> true;
             case InvokeDynamicInsnNode _ -> true; // a lambda, or joined strings
-            default -> source.getOpcode() == Opcodes.LDC || hasOnlyFinalFields(type.getInternalName());
+            default -> source.getOpcode() == Opcodes.LDC;
         };
     }
 
-    /// Whether a class of the file is like a record or an ordinary enum.
-    private boolean hasOnlyFinalFields(String name) {
-        ClassNode type = classes.get(name);
-        return type != null && type.fields.stream().allMatch(field -> (field.access & Opcodes.ACC_FINAL) != 0);
+    /// Whether no object of a type can change. A class of the file needs final fields of such types.
+    private boolean isConstant(Type type, Set<Type> seen) {
+        if (type.getSort() < Type.ARRAY
+                || CONSTANT_TYPE.matcher(type.getInternalName()).matches()
+                || !seen.add(type)) {
+            return true;
+        }
+        ClassNode own = classes.get(type.getInternalName());
+        if (own == null) {
+            return false;
+        }
+        for (FieldNode field : own.fields) {
+            boolean isOfObject = (field.access & Opcodes.ACC_STATIC) == 0;
+            boolean isFinal = (field.access & Opcodes.ACC_FINAL) != 0;
+            if (isOfObject && !(isFinal && isConstant(Type.getType(field.desc), seen))) {
+                return false;
+            }
+        }
+        return (own.superName.startsWith("java/lang/") || isConstant(Type.getObjectType(own.superName), seen))
+                && classes.values().stream()
+                        .filter(other -> other.superName.equals(own.name) || other.interfaces.contains(own.name))
+                        .allMatch(subtype -> isConstant(Type.getObjectType(subtype.name), seen));
     }
 }

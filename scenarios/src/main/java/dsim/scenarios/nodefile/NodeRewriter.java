@@ -14,8 +14,6 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
@@ -30,7 +28,7 @@ import org.objectweb.asm.tree.TypeInsnNode;
 
 /// Changes a class of a user's file in three ways, before dsim loads it:
 ///
-/// - Each loop and each lambda calls the [LoopGuard].
+/// - Each loop, each lambda and each method that makes a call also calls the [LoopGuard].
 /// - Hash sets and hash maps keep the order of insertion. Otherwise, their order would differ between processes if they
 ///   contain enums, or come from `Set.of`.
 /// - Records and enums implement [NodeValue], so that they can contain collections, and reports can show their fields.
@@ -47,27 +45,18 @@ final class NodeRewriter {
     private static final ImmutableMap<String, String> FACTORIES =
             ImmutableMap.of("java/util/Set", "setOf", "java/util/Map", "mapOf");
 
-    private static final Remapper TO_LINKED = new Remapper(Opcodes.ASM9) {
-        @Override
-        public String map(String type) {
-            return isHashed(type) ? type.replace("Hash", "LinkedHash") : type;
-        }
-
-        @Override
-        public String mapMethodName(String owner, String name, String descriptor) {
-            return isHashed(owner) ? name.replace("newHash", "newLinkedHash") : name;
-        }
-    };
-
     private NodeRewriter() {}
 
-    private static boolean isHashed(String type) {
-        return type.equals("java/util/HashSet") || type.equals("java/util/HashMap");
+    /// The class to create instead of a class. Declared types stay, because libraries have them in their signatures.
+    private static String linked(String type) {
+        boolean isHashed = type.equals("java/util/HashSet") || type.equals("java/util/HashMap");
+        return isHashed ? type.replace("Hash", "LinkedHash") : type;
     }
 
     static byte[] rewrite(byte[] classFile) {
         ClassNode type = new ClassNode();
-        new ClassReader(classFile).accept(new ClassRemapper(type, TO_LINKED), 0);
+        new ClassReader(classFile).accept(type, 0);
+        type.superName = linked(type.superName);
         if (type.superName.equals("java/lang/Record") || type.superName.equals("java/lang/Enum")) {
             String added = Type.getInternalName(NodeValue.class);
             type.interfaces.add(added);
@@ -83,7 +72,9 @@ final class NodeRewriter {
     }
 
     private static void guardLoops(MethodNode method) {
-        boolean needsGuardAtEntry = method.name.startsWith("lambda$"); // a stream may be endless
+        // A stream that calls a lambda may be endless, and a recursion may take years without a deep stack.
+        boolean needsGuardAtEntry = method.name.startsWith("lambda$")
+                || Stream.of(method.instructions.toArray()).anyMatch(MethodInsnNode.class::isInstance);
         Set<LabelNode> passed = new LinkedHashSet<>();
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             boolean jumpsBack = instruction instanceof JumpInsnNode jump && passed.contains(jump.label);
@@ -106,16 +97,34 @@ final class NodeRewriter {
                     code.set(call, new MethodInsnNode(Opcodes.INVOKESTATIC, ORDERED, call.name, call.desc));
                 } else if (FACTORIES.containsKey(call.owner) && call.name.equals("of")) {
                     replaceFactory(code, call);
+                } else if (call.name.equals("<init>")) {
+                    call.owner = linked(call.owner);
+                } else if (call.name.startsWith("newHash")
+                        && !linked(call.owner).equals(call.owner)) {
+                    call.owner = linked(call.owner);
+                    call.name = call.name.replace("Hash", "LinkedHash");
+                    call.desc = "(I)L" + call.owner + ";";
                 }
+            } else if (instruction instanceof TypeInsnNode creation && creation.getOpcode() == Opcodes.NEW) {
+                creation.desc = linked(creation.desc);
             } else if (instruction instanceof InvokeDynamicInsnNode reference) {
                 for (int i = 0; i < reference.bsmArgs.length; i++) {
-                    if (reference.bsmArgs[i] instanceof Handle to
-                            && isReplaced(to.getOwner(), to.getName(), to.getDesc())) {
-                        reference.bsmArgs[i] = new Handle(to.getTag(), ORDERED, to.getName(), to.getDesc(), false);
+                    if (reference.bsmArgs[i] instanceof Handle target) {
+                        reference.bsmArgs[i] = ordered(target);
                     }
                 }
             }
         }
+    }
+
+    /// The target of a method reference, such as `HashSet::new`.
+    private static Handle ordered(Handle to) {
+        if (isReplaced(to.getOwner(), to.getName(), to.getDesc())) {
+            return new Handle(to.getTag(), ORDERED, to.getName(), to.getDesc(), false);
+        }
+        return to.getName().equals("<init>")
+                ? new Handle(to.getTag(), linked(to.getOwner()), to.getName(), to.getDesc(), false)
+                : to;
     }
 
     private static boolean isReplaced(String owner, String name, String descriptor) {

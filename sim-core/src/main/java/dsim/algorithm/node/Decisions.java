@@ -44,8 +44,17 @@ final class Decisions implements StateSink {
         }
     }
 
-    boolean agree() {
+    private boolean agree() {
         return distinct.size() == 1;
+    }
+
+    /// The agreed decision as a sentence; empty if there is none.
+    String result() {
+        if (!agree()) {
+            return "";
+        }
+        String others = "; no decision comes from " + Numbers.counted(undecided.size(), "other running node");
+        return explanation() + (undecided.isEmpty() ? "" : others) + ".";
     }
 
     /// Some node has decided, and all decisions are equal.
@@ -84,7 +93,9 @@ final class Decisions implements StateSink {
         if (distinct.isEmpty()) {
             return "no node has decided";
         } else if (!agree()) {
-            return text(distinct.getFirst()) + ", but " + text(distinct.getLast());
+            boolean isOneNode =
+                    distinct.getFirst().node().equals(distinct.getLast().node());
+            return text(distinct.getFirst()) + (isOneNode ? ", but later " : ", but ") + text(distinct.getLast());
         }
         return deciders.size() == 1
                 ? text(distinct.getFirst())

@@ -97,7 +97,9 @@ final class FieldText {
 
     /// A user's file has a class loader of its own, which is neither dsim's nor the JDK's.
     private static boolean isUsers(Class<?> type) {
-        return !type.getModule().isNamed() && !type.isArray() && type.getClassLoader() != Node.class.getClassLoader();
+        return !type.getModule().isNamed()
+                && !type.isArray()
+                && !type.getClassLoader().equals(Node.class.getClassLoader());
     }
 
     /// Writes a value.
@@ -117,7 +119,7 @@ final class FieldText {
             case null -> "null";
             case Address address -> names.apply(address);
             case Enum<?> constant -> constant.name();
-            case String text -> cut(text);
+            case String text -> isWhole && depth > 0 ? quoted(text) : cut(text);
             case Integer _, Long _, Boolean _, Character _, Duration _, Instant _ -> value.toString();
             case Double number
             when !isWhole && Double.isFinite(number) ->
@@ -182,6 +184,11 @@ final class FieldText {
             list.add(remaining.next());
         }
         return list.toString();
+    }
+
+    /// Tells the list of `"a, b"` from the list of `"a"` and `"b"`.
+    private static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     private String cut(CharSequence text) {

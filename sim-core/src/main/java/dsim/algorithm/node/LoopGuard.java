@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /// Ends a user's handler or check that does not end by itself. When dsim loads a file, it inserts a call of [#round]
-/// into each loop and each lambda.
+/// into each loop, and into each method that calls another method.
 ///
 /// The limit is a count, so a run fails at the same event on every machine. Only a loop whose rounds are slow reaches
 /// the limit on processor time first.
@@ -24,20 +24,30 @@ public final class LoopGuard {
     private static final ThreadLocal<LoopGuard> OF_THREAD = ThreadLocal.withInitial(LoopGuard::new);
 
     private long rounds;
+    private long roundsMax = ROUNDS_MAX;
     private long nextLook = ROUNDS_BETWEEN_LOOKS;
     private long firstLookNanos = UNKNOWN;
 
     private LoopGuard() {}
 
-    /// Begins to count from zero, before a call of the user's code.
-    static void reset() {
-        LoopGuard guard = OF_THREAD.get();
-        guard.rounds = 0;
-        guard.nextLook = ROUNDS_BETWEEN_LOOKS;
-        guard.firstLookNanos = UNKNOWN;
+    /// Begins to count from zero, before a handler.
+    static void beginHandler() {
+        OF_THREAD.get().begin(ROUNDS_MAX);
     }
 
-    /// Counts one round of a loop.
+    /// Begins a check or a metric. It may compute the expected result for all nodes, so only its time is limited.
+    static void beginCheck() {
+        OF_THREAD.get().begin(Long.MAX_VALUE);
+    }
+
+    private void begin(long limit) {
+        rounds = 0;
+        roundsMax = limit;
+        nextLook = ROUNDS_BETWEEN_LOOKS;
+        firstLookNanos = UNKNOWN;
+    }
+
+    /// Counts one round of a loop, or one call.
     ///
     /// @throws AssertionError if the code has reached a limit. A `catch (Exception e)` does not hide this error
     public static void round() {
@@ -53,8 +63,9 @@ public final class LoopGuard {
     }
 
     private void look() {
-        if (rounds > ROUNDS_MAX) {
-            throw endless(Numbers.grouped(ROUNDS_MAX) + " rounds");
+        if (rounds > roundsMax) {
+            throw endless(Numbers.grouped(roundsMax)
+                    + " rounds (a handler cannot wait: return, and go on in onMessage or onTimer)");
         }
         long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         if (firstLookNanos == UNKNOWN) {
@@ -66,7 +77,6 @@ public final class LoopGuard {
     }
 
     private static AssertionError endless(String limit) {
-        return new AssertionError("a loop has not ended after " + limit
-                + " (a handler cannot wait: return, and go on in onMessage or onTimer)");
+        return new AssertionError("a loop or a recursion has not ended after " + limit);
     }
 }

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// A user's method as a condition. The method is called only between handlers, and only if its result is needed. A
 /// method of one node is called again only after a step of that node.
@@ -27,13 +28,16 @@ final class MethodCheck implements Condition, StateSink {
     /// The nodes that have made a step or crashed since the method was last called.
     private final Set<Address> changed = new LinkedHashSet<>();
 
-    /// The explanation for each node at which the method is false. A static method is false at `noNode()`.
+    /// The explanation for each node at which the method is false. A static method has at most one explanation.
     private final SequencedMap<Address, String> violations = new LinkedHashMap<>();
 
     /// The most nodes that the method has been called for at one time.
     private int examined;
 
     private boolean hasThrown;
+
+    /// The step after which a static method is called; null if there were several steps since its last call.
+    private @Nullable NodeStep onlyStep;
 
     MethodCheck(Method method, RunningNodes running) {
         this.method = method;
@@ -44,6 +48,7 @@ final class MethodCheck implements Condition, StateSink {
     @Override
     public void on(TraceEvent event) {
         if (event.subject() instanceof NodeStep || event.kind() == TraceEvent.Kind.CRASH) {
+            onlyStep = changed.isEmpty() && event.subject() instanceof NodeStep step ? step : null;
             changed.add(isOfAllNodes ? TraceEvent.noNode() : event.node());
         }
     }
@@ -53,10 +58,11 @@ final class MethodCheck implements Condition, StateSink {
             return;
         }
         for (Address node : changed) {
-            violations.remove(node);
             if (isOfAllNodes) {
+                violations.clear();
                 examineAll();
             } else {
+                violations.remove(node);
                 running.actorAt(node).ifPresent(this::examine);
             }
         }
@@ -64,23 +70,29 @@ final class MethodCheck implements Condition, StateSink {
     }
 
     private void examineAll() {
-        if (hasThrown || !running.haveAllStarted() || running.count() == 0) {
+        if (hasThrown || !running.haveBegun() || running.count() == 0) {
             return;
         }
+        Optional<NodeStep> cause = Optional.ofNullable(examined > 0 ? onlyStep : null);
         if (isFalse(running.callWithAll(method))) {
-            violations.put(TraceEvent.noNode(), method.getName() + " is false");
+            violations.put(
+                    cause.map(step -> step.actor.address()).orElse(TraceEvent.noNode()),
+                    method.getName() + " is false"
+                            + cause.map(step -> " after a step of " + withFields(step))
+                                    .orElse(""));
         }
     }
 
     private void examine(NodeActor<?> actor) {
         NodeStep step = actor.latest;
         if (!hasThrown && step != null && isFalse(running.callOf(actor, method))) {
-            String fields = NodeStep.line(step.fields());
-            violations.put(
-                    actor.address(),
-                    method.getName() + " is false at " + actor.address().name()
-                            + (fields.isEmpty() ? "" : ", which has " + fields));
+            violations.put(actor.address(), method.getName() + " is false at " + withFields(step));
         }
+    }
+
+    private static String withFields(NodeStep step) {
+        String fields = NodeStep.line(step.fields());
+        return step.actor.address().name() + (fields.isEmpty() ? "" : ", which has " + fields);
     }
 
     private boolean isFalse(Optional<Object> result) {

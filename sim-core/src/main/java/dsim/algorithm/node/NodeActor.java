@@ -1,5 +1,6 @@
 package dsim.algorithm.node;
 
+import com.google.common.base.Throwables;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
@@ -79,26 +80,16 @@ final class NodeActor<M> implements Actor<M, Object> {
         boolean isFirst = node == null;
         latest = null;
         context.isHandling = true;
-        LoopGuard.reset();
+        LoopGuard.beginHandler();
         try {
             handler.run();
-        } catch (StackOverflowError e) {
-            throw renamed("a recursion has not ended", e);
-        } catch (LinkageError e) {
-            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw renamed("a class could not be initialized: " + cause, cause);
+        } catch (RuntimeException | Error thrown) {
+            Throwables.throwIfUnchecked(Failures.reportable(thrown));
         }
         storePersistentFields();
         context.isHandling = false;
         latest = new NodeStep(this, isFirst);
         host.emit(latest);
-    }
-
-    /// Hosts take only exceptions and assertions for the failure of an actor.
-    private static AssertionError renamed(String message, Throwable thrown) {
-        AssertionError failure = new AssertionError(message);
-        failure.setStackTrace(thrown.getStackTrace());
-        return failure;
     }
 
     private void storePersistentFields() {

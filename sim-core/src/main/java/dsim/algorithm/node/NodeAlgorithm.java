@@ -7,17 +7,14 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.ActorFactory;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.AlgorithmDefinition;
+import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Node;
 import dsim.algorithm.Param;
-import dsim.algorithm.SharedAggregates;
-import dsim.algorithm.Tolerance;
-import dsim.check.Condition;
 import dsim.check.Measurement;
-import dsim.fault.FaultKind;
 import java.lang.reflect.Method;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -46,14 +43,13 @@ public record NodeAlgorithm(
             @Param(value = "the node's id", min = "1", max = "2147483647")
             int id) {}
 
-    private record Check(String doc, Function<SharedAggregates, Condition> condition) {}
-
     /// Describes a class. It runs none of the class's methods, but initializes the enums that its messages contain.
     ///
     /// @param calls the names of the methods of [Node] that the file calls
     /// @throws IllegalArgumentException with a sentence for the user, if the class breaks a rule
     public static NodeAlgorithm of(String fileName, Class<?> type, Set<String> calls) {
         NodeClass nodeClass = new NodeClass(fileName, type);
+        nodeClass.requireHandlers(calls.contains("setTimer"));
         ImmutableMap<String, Method> always = nodeClass.checks(Node.Always.class);
         ImmutableMap<String, Method> atEnd = nodeClass.checks(Node.Finally.class);
         ImmutableMap<String, Method> checks = ImmutableMap.<String, Method>builder()
@@ -74,14 +70,19 @@ public record NodeAlgorithm(
             }
         });
         return new NodeAlgorithm(
-                define(fileName, nodeClass, nodeClass.config(), nodeClass.messages(), checks),
+                define(fileName, nodeClass, nodeClass.config(), nodeClass.messages(), checks, calls.contains("lead")),
                 always.keySet(),
                 atEnd.keySet(),
                 automatic.build());
     }
 
     private static <C extends Record, M> AlgorithmDefinition<C, M, Object> define(
-            String fileName, NodeClass type, Class<C> config, Class<M> messages, Map<String, Method> ownChecks) {
+            String fileName,
+            NodeClass type,
+            Class<C> config,
+            Class<M> messages,
+            Map<String, Method> ownChecks,
+            boolean leads) {
         Aggregate<RunningNodes> running = new Aggregate<>(() -> new RunningNodes(type));
         Function<GroupContext<C>, ActorFactory<M, Object>> actors = context -> {
             NodeGroup group = NodeGroup.of(type, context);
@@ -91,20 +92,20 @@ public record NodeAlgorithm(
                         fileName, config, messages, actors)
                 .summary("your own algorithm")
                 .identity(Id.class)
-                .assumes("every message arrives exactly once, and no node crashes")
-                .tolerates((_, _) -> Tolerance.of(FaultKind.SLOW, FaultKind.DELAY, FaultKind.REORDER, FaultKind.PAUSE))
-                .role("leader", "a running node that has called lead(), and has not resigned", LEADERS)
                 .narrator(() -> NodeView::sentence)
                 .appearances(_ -> NodeView::appearance)
                 .answersWithMessages()
                 .reportOfAggregates(
                         fileName, run -> new NodeReport(type, run.of(running), run.of(LEADERS), run.of(DECISIONS)));
 
-        Map<String, Check> checks = readyMadeChecks();
-        ownChecks.forEach((name, method) -> checks.put(
-                name, new Check("the method " + method.getName(), run -> new MethodCheck(method, run.of(running)))));
-        checks.forEach((name, check) ->
-                algorithm.check(name, check.doc(), (_, run) -> check.condition().apply(run)));
+        if (leads) {
+            algorithm.role("leader", "a running node that has called lead(), and has not resigned", LEADERS);
+        }
+        NodeAlgorithm.<C>readyMadeChecks().stream()
+                .filter(check -> !ownChecks.containsKey(check.name()))
+                .forEach(check -> algorithm.check(check.name(), check.doc(), check.condition()));
+        ownChecks.forEach((name, method) -> algorithm.check(
+                name, "the method " + method.getName(), (_, run) -> new MethodCheck(method, run.of(running))));
 
         type.metrics(Node.Measure.class).forEach((name, method) -> algorithm.metric(metric(name, method, running)));
         type.metrics(Node.Formula.class)
@@ -113,29 +114,29 @@ public record NodeAlgorithm(
         return algorithm.build();
     }
 
-    private static Map<String, Check> readyMadeChecks() {
-        Map<String, Check> checks = new LinkedHashMap<>();
-        checks.put(
-                ONE_LEADER,
-                new Check(
-                        "exactly one running node leads", run -> run.of(LEADERS).exactlyOne()));
-        checks.put(
-                "at-most-one-leader",
-                new Check("no two running nodes lead", run -> run.of(LEADERS).atMostOne()));
-        checks.put(
-                CONSENSUS,
-                new Check(
+    /// The lambdas capture nothing, so all files get equal checks, which two files of one scenario can share.
+    private static <C> List<CheckDefinition<C>> readyMadeChecks() {
+        return List.of(
+                new CheckDefinition<>(
+                        ONE_LEADER,
+                        "exactly one running node leads",
+                        (_, run) -> run.of(LEADERS).exactlyOne()),
+                new CheckDefinition<>(
+                        "at-most-one-leader",
+                        "no two running nodes lead",
+                        (_, run) -> run.of(LEADERS).atMostOne()),
+                new CheckDefinition<>(
+                        CONSENSUS,
                         "some node has decided, and no two decisions differ",
-                        run -> run.of(DECISIONS).consensus()));
-        checks.put(
-                "agreement",
-                new Check("no two decisions differ", run -> run.of(DECISIONS).agreement()));
-        checks.put(
-                "all-decided",
-                new Check(
+                        (_, run) -> run.of(DECISIONS).consensus()),
+                new CheckDefinition<>(
+                        "agreement",
+                        "no two decisions differ",
+                        (_, run) -> run.of(DECISIONS).agreement()),
+                new CheckDefinition<>(
+                        "all-decided",
                         "each running node has decided",
-                        run -> run.of(DECISIONS).allDecided()));
-        return checks;
+                        (_, run) -> run.of(DECISIONS).allDecided()));
     }
 
     private static MetricDefinition metric(String name, Method method, Aggregate<RunningNodes> running) {
@@ -145,7 +146,7 @@ public record NodeAlgorithm(
 
     /// A method is written for the end of a run, so the metric has no value before that.
     private static Measurement measure(Method method, RunningNodes running) {
-        if (!running.haveFinished() || !running.haveAllStarted() || running.count() == 0) {
+        if (!running.haveFinished() || !running.haveBegun() || running.count() == 0) {
             return Measurement.NONE;
         }
         return running.callWithAll(method)

@@ -2,6 +2,7 @@ package dsim.algorithm.node;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.CaseFormat;
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
@@ -19,6 +20,7 @@ import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A user's subclass of [Node], as reflection shows it. Each method throws an [IllegalArgumentException] with a
@@ -56,6 +58,32 @@ final class NodeClass {
         this.shownFields =
                 FieldText.fieldsOf(type).stream().filter(FieldText::isShown).collect(ImmutableList.toImmutableList());
         this.persistentFields = new PersistentFields(type);
+    }
+
+    /// Refuses a method that looks like a handler, but that dsim would never call.
+    void requireHandlers(boolean setsTimers) {
+        boolean hasStart = declares(method -> method.getName().equals("onStart") && method.getParameterCount() == 0);
+        checkArgument(
+                hasStart || !declares(method -> Ascii.equalsIgnoreCase(method.getName(), "onStart")),
+                "dsim would never call the start of %s: write exactly 'public void onStart()'",
+                type.getSimpleName());
+        checkArgument(
+                !setsTimers
+                        || declares(method -> method.getName().equals("onTimer")
+                                && List.of(method.getParameterTypes()).equals(List.of(Object.class))),
+                "%s sets a timer, so it needs exactly 'public void onTimer(Object timer)'",
+                type.getSimpleName());
+    }
+
+    private boolean declares(Predicate<Method> isWanted) {
+        return declaredMethods().anyMatch(isWanted);
+    }
+
+    /// The methods of the user's class, and then of its superclasses in the file.
+    private Stream<Method> declaredMethods() {
+        return Stream.<Class<?>>iterate(type, each -> each != Node.class, Class::getSuperclass)
+                .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+                .filter(method -> !method.isSynthetic());
     }
 
     Class<?> messages() {
@@ -122,19 +150,17 @@ final class NodeClass {
 
     private ImmutableMap<String, Method> methods(Class<? extends Annotation> annotation) {
         SortedMap<String, Method> found = new TreeMap<>();
-        for (Class<?> each = type; each != Node.class; each = each.getSuperclass()) {
-            for (Method method : each.getDeclaredMethods()) {
-                if (method.isAnnotationPresent(annotation) && !method.isSynthetic()) {
-                    method.setAccessible(true);
-                    String name = CaseFormat.LOWER_CAMEL.to(CaseFormat.LOWER_HYPHEN, method.getName());
-                    Method same = found.putIfAbsent(name, method);
-                    checkArgument(
-                            same == null || same.getDeclaringClass() != each,
-                            "two methods with @%s are named %s: rename one",
-                            annotation.getSimpleName(),
-                            method.getName());
-                }
-            }
+        for (Method method : declaredMethods()
+                .filter(each -> each.isAnnotationPresent(annotation))
+                .toList()) {
+            method.setAccessible(true);
+            Method same =
+                    found.putIfAbsent(CaseFormat.LOWER_CAMEL.to(CaseFormat.LOWER_HYPHEN, method.getName()), method);
+            checkArgument(
+                    same == null || same.getDeclaringClass() != method.getDeclaringClass(),
+                    "two methods with @%s are named %s: rename one",
+                    annotation.getSimpleName(),
+                    method.getName());
         }
         return ImmutableSortedMap.copyOfSorted(found);
     }

@@ -4,16 +4,21 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.GroupContext;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /// The data that the nodes of one group share.
 ///
 /// @param nodes all nodes that run the file
 /// @param indexes the position of each of these nodes
+/// @param earliest how many nodes start at the earliest time
 record NodeGroup(
         NodeClass type,
         GroupContext<? extends Record> context,
         ImmutableList<Address> nodes,
-        ImmutableMap<Address, Integer> indexes) {
+        ImmutableMap<Address, Integer> indexes,
+        int earliest) {
 
     static NodeGroup of(NodeClass type, GroupContext<? extends Record> context) {
         ImmutableList<Address> nodes = context.allNodes();
@@ -21,7 +26,9 @@ record NodeGroup(
         for (int i = 0; i < nodes.size(); i++) {
             indexes.put(nodes.get(i), i);
         }
-        return new NodeGroup(type, context, nodes, indexes.buildOrThrow());
+        List<Duration> starts = ImmutableList.copyOf(context.starts());
+        int earliest = starts.isEmpty() ? nodes.size() : Collections.frequency(starts, Collections.min(starts));
+        return new NodeGroup(type, context, nodes, indexes.buildOrThrow(), earliest);
     }
 
     /// The position of a node; -1 for any other address.

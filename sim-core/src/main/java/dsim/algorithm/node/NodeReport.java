@@ -37,7 +37,7 @@ record NodeReport(NodeClass type, RunningNodes running, Leaders leaders, Decisio
         if (!running.haveFinished()) {
             return ImmutableList.of();
         }
-        Answer answer = Emphasis.CONCLUSION.of(leader(), decisions.agree() ? decisions.explanation() + "." : "");
+        Answer answer = Emphasis.CONCLUSION.of(leader(), decisions.result());
         if (type.shownFields().isEmpty() || running.count() == 0) {
             return ImmutableList.of(answer);
         }

@@ -30,6 +30,7 @@ final class NodeStep implements Observation, Snapshot {
     private @Nullable Object[] values = UNREAD;
 
     private @Nullable Object[] valuesBefore = UNREAD;
+    private boolean isCaptured;
 
     NodeStep(NodeActor<?> actor, boolean isFirst) {
         this.actor = actor;
@@ -39,9 +40,10 @@ final class NodeStep implements Observation, Snapshot {
     /// Does nothing if the node has gone on since this step.
     @Override
     public void capture() {
-        if (values != UNREAD || !equals(actor.latest)) {
+        if (isCaptured || !equals(actor.latest)) {
             return;
         }
+        isCaptured = true;
         List<Field> fields = actor.group.type().shownFields();
         values = new Object[fields.size()];
         for (int i = 0; i < values.length; i++) {

@@ -39,9 +39,16 @@ final class PersistentFields {
     Encoded encode(Node<?> node) {
         ImmutableList.Builder<Optional<ByteString>> values = ImmutableList.builder();
         for (int i = 0; i < fields.size(); i++) {
-            values.add(Optional.ofNullable(FieldText.read(fields.get(i), node))
-                    .map(schemas.get(i)::encode)
-                    .map(ByteString::of));
+            try {
+                values.add(Optional.ofNullable(FieldText.read(fields.get(i), node))
+                        .map(schemas.get(i)::encode)
+                        .map(ByteString::of));
+            } catch (IllegalArgumentException e) {
+                RuntimeException named = new IllegalArgumentException(
+                        "the field '" + fields.get(i).getName() + "' cannot be stored: " + e.getMessage());
+                named.setStackTrace(new StackTraceElement[0]); // none of the user's methods is running
+                throw named;
+            }
         }
         return new Encoded(values.build());
     }

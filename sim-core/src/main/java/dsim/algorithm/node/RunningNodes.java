@@ -9,11 +9,12 @@ import dsim.trace.TraceEvent;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The running nodes of one file in one run. Checks and metrics call the user's methods through this class.
@@ -21,10 +22,10 @@ final class RunningNodes implements StateSink, Failing {
 
     private final NodeClass type;
     private final Map<Address, NodeActor<?>> actors = new LinkedHashMap<>();
-    private final BitSet started = new BitSet();
+    private final Set<Address> started = new HashSet<>();
     private @Nullable ImmutableList<NodeActor<?>> inOrder;
     private @Nullable ImmutableList<Node<?>> nodes;
-    private boolean haveAllStarted;
+    private boolean haveBegun;
     private boolean hasEnded;
     private long nowNanos;
     private Optional<Failure> failure = Optional.empty();
@@ -38,9 +39,8 @@ final class RunningNodes implements StateSink, Failing {
         nowNanos = event.timeNanos();
         if (event.subject() instanceof NodeStep step && step.isFirst && isOwn(step)) {
             actors.put(event.node(), step.actor);
-            started.set(step.actor.index());
-            int planned = step.actor.group.nodes().size();
-            haveAllStarted = started.nextClearBit(0) == planned;
+            started.add(event.node());
+            haveBegun = started.size() >= step.actor.group.earliest();
             onChange();
         } else if (event.kind() == TraceEvent.Kind.CRASH && actors.remove(event.node()) != null) {
             onChange();
@@ -63,8 +63,10 @@ final class RunningNodes implements StateSink, Failing {
         return step.actor.group.type().equals(type);
     }
 
-    boolean haveAllStarted() {
-        return haveAllStarted;
+    /// Whether the nodes that start together at the beginning have all done so. A statement about all nodes would
+    /// otherwise see only a part of their initial state.
+    boolean haveBegun() {
+        return haveBegun;
     }
 
     /// Whether the run is over, and no exception has left a node in the middle of a handler.
@@ -102,15 +104,13 @@ final class RunningNodes implements StateSink, Failing {
     }
 
     private Optional<Object> call(Method method, Address node, @Nullable Object target, Object... arguments) {
-        LoopGuard.reset();
+        LoopGuard.beginCheck();
         try {
             return Optional.of(method.invoke(target, arguments));
         } catch (InvocationTargetException e) {
-            if (e.getTargetException() instanceof OutOfMemoryError ofMachine) {
-                throw ofMachine;
-            }
-            String message = "the method " + method.getName() + " threw " + e.getTargetException();
-            failure = failure.or(() -> Optional.of(new Failure(nowNanos, node, message, e.getTargetException())));
+            Throwable thrown = Failures.reportable(e.getTargetException());
+            String message = "the method " + method.getName() + " threw " + thrown;
+            failure = failure.or(() -> Optional.of(new Failure(nowNanos, node, message, thrown)));
             return Optional.empty();
         } catch (IllegalAccessException e) {
             throw new AssertionError(e);
