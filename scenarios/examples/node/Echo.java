@@ -34,8 +34,9 @@ class Echo extends Node<Message> {
     }
 
     @Finally
-    boolean rootHasCountedAll() {
-        return !isFirst() || (heard == neighbours().size() && size == nodes().size());
+    static boolean rootHasCountedAll(List<Echo> all) {
+        Echo root = all.getFirst();
+        return root.isFirst() && root.heard == root.neighbours().size() && root.size == root.nodes().size();
     }
 
     /// Each link carries one message in each direction.

@@ -70,14 +70,14 @@ final class MutableCodecs {
 
     /// The schema of a collection; empty if dsim cannot create a collection of this type.
     static Optional<Schema> collection(Class<?> type, Schema element) {
-        Function<Object, Object> toElements = value -> ((Collection<?>) value)
+        Function<Object, @Nullable Object> toElements = value -> ((Collection<?>) value)
                 .stream().map(MutableCodecs::requirePresent).toList();
         return withKind(type, COLLECTIONS, element, toElements, Collection::add);
     }
 
     /// The schema of a map; empty if dsim cannot create a map of this type.
     static Optional<Schema> map(Class<?> type, Schema key, Schema value) {
-        Function<Object, Object> toEntries = map -> ((Map<?, ?>) map)
+        Function<Object, @Nullable Object> toEntries = map -> ((Map<?, ?>) map)
                 .entrySet().stream()
                         .map(entry ->
                                 Maps.immutableEntry(requirePresent(entry.getKey()), requirePresent(entry.getValue())))
@@ -92,7 +92,7 @@ final class MutableCodecs {
             Class<?> type,
             List<Kind<C>> kinds,
             Schema element,
-            Function<Object, Object> toElements,
+            Function<Object, @Nullable Object> toElements,
             BiConsumer<C, Object> add) {
         if (kinds.stream().noneMatch(kind -> type.isInstance(kind.factory().get()))) {
             return Optional.empty();
@@ -104,7 +104,7 @@ final class MutableCodecs {
         ImmutableList<Component> parts = ImmutableList.of(
                 new Component(
                         type, "kind", toKind, StandardCodecs.of(byte.class).orElseThrow()),
-                new Component(type, "elements", toElements::apply, StandardCodecs.list(element)));
+                new Component(type, "elements", toElements, StandardCodecs.list(element)));
         RecordCodec.Constructor create = values -> {
             C copy = kinds.get((byte) values[0]).factory().get();
             ((List<?>) values[1]).forEach(each -> add.accept(copy, each));

@@ -189,7 +189,8 @@ class NodeScenarioTest {
         assertEquals(
                 calmMillis + "ms",
                 stormy.required("overrides").required("chaos.to").asString());
-        folder.expect(0, "hunt", "Token.java", "--storm", "--seeds", "10");
+        folder.expect(0, "hunt", "Token.java", "--faults", "slow,pause", "--seeds", "10");
+        folder.expect(1, "hunt", "Token.java", "--storm", "--seeds", "10", "--no-shrink");
         folder.expect(1, "hunt", "Token.java", "--faults", "crash", "--seeds", "10", "--no-shrink");
     }
 }

@@ -83,6 +83,7 @@ class NodeTest {
             if (isFirst()) { decide(1); decide(2); }      | 1
             decide(isFirst() ? 1.0000001 : 1.0000002);    | 1
             decide("x".repeat(500) + isFirst());          | 1
+            decide(isFirst() ? List.of("a, b") : List.of("a", "b")); | 1
             decide(isFirst() ? List.of(1, 2) : List.of(2, 1)); | 1
             """)
     void hasExactlyOneLeaderAndOneDecision(String start, int exitCode) throws IOException {
@@ -127,6 +128,89 @@ class NodeTest {
     }
 
     @Test
+    void restoresACollectionThatBehavesAsBefore() throws IOException {
+        write(PING, """
+                @Persistent Set<Integer> sorted = new TreeSet<>();
+                @Persistent Set<Integer> inserted = new HashSet<>();
+                @Persistent Queue<Integer> heap = new PriorityQueue<>();
+                @Persistent int next = 9;
+                int least;
+                public void onStart() {
+                    next -= 3;
+                    sorted.add(next);
+                    inserted.add(next);
+                    heap.add(next);
+                    least = heap.peek();
+                }""" + IGNORES_MESSAGES);
+
+        JsonNode run = run(0, "--nodes", "1", "--crash", "n@1s+1s", "--crash", "n@3s+1s");
+
+        assertEquals(List.of("[0, 3, 6]"), field(run, "sorted"));
+        assertEquals(List.of("[6, 3, 0]"), field(run, "inserted"));
+        assertEquals(List.of("0"), field(run, "least"));
+    }
+
+    @Test
+    void failsInsteadOfLosingAComparator() throws IOException {
+        write(PING, "@Persistent Set<Integer> best = new TreeSet<>(Comparator.reverseOrder());" + IGNORES_MESSAGES);
+
+        assertEquals(List.of("no-actor-throws"), failedChecks(run(1)));
+    }
+
+    @Test
+    void judgesAllRunningNodesBeforeALateNodeStarts() throws IOException {
+        write(
+                PING,
+                "@Always static boolean areNotSeven(List<Mine> all) { return all.size() != 7; }" + IGNORES_MESSAGES);
+
+        assertEquals(List.of(), failedChecks(run(0)));
+        assertEquals(List.of("always are-not-seven"), failedChecks(run(1, "--set", "nodes.n8.start=1s")));
+    }
+
+    @Test
+    void isExcusedByNoAssumptionThatItHasNotMade() throws IOException {
+        write(PING, "public void onStart() { if (isFirst()) lead(); }" + IGNORES_MESSAGES);
+
+        JsonNode hunt = folder.json(1, "hunt", "Mine.java", "--crash", "n1@1s", "--seeds", "1..1");
+
+        assertFalse(hunt.has("assumptions"), hunt.toString());
+    }
+
+    @Test
+    void replaysAfterAFailedCast() throws IOException {
+        write(PING, "Object set = new TreeSet<>(List.of(new Message(), new Message()));" + IGNORES_MESSAGES);
+
+        run(1, "--out", "record");
+
+        folder.expect(0, "replay", "record", "--run-programs");
+    }
+
+    @Test
+    void sharesAScenarioWithAnotherFile() throws IOException {
+        write(PING, "public void onStart() { if (id() == 1) lead(); }" + IGNORES_MESSAGES);
+        folder.write("Other.java", folder.read("Mine.java").replace("Mine", "Other"));
+        String scenario =
+                "{stop: {at: 1s}, nodes: {a: {run: Mine.java, identity: [1]}, b: {run: Other.java, identity: [%d]}}}";
+        folder.write("one.yaml", scenario.formatted(2));
+        folder.write("two.yaml", scenario.formatted(1));
+
+        assertEquals(List.of("finally one-leader"), Folder.checks(folder.json(0, "run", "one.yaml")));
+        assertEquals(List.of("finally one-leader"), failedChecks(folder.json(1, "run", "two.yaml")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "public void onstart() {}",
+                "public void onStart() { setTimer(1, java.time.Duration.ZERO); } public void onTimer(Integer timer) {}"
+            })
+    void isRefusedIfAHandlerWouldNeverBeCalled(String member) throws IOException {
+        write(PING, member + IGNORES_MESSAGES);
+
+        folder.expect(2, "run", "Mine.java");
+    }
+
+    @Test
     void givesEachReceiverItsOwnCopyOfAMessage() throws IOException {
         write("record Message(List<Integer> list, Map<String, Set<Integer>> map, int[] array) {}", """
                 public void onStart() {
@@ -149,7 +233,7 @@ class NodeTest {
         JsonNode run = run(0, "--nodes", "3", "--set", "network.duplicate=100%");
 
         assertEquals(List.of("null", "[2, 1, 3]", "[2, 1, 3]"), field(run, "list"));
-        assertEquals("[aa: [], b: [-1, 9, 10]]", field(run, "map").getLast());
+        assertEquals("[b: [10, -1, 9], aa: []]", field(run, "map").getLast());
         assertEquals(List.of("0", "1", "1"), field(run, "count"));
     }
 
@@ -216,6 +300,8 @@ class NodeTest {
                 "public void onStart() { send(nodes().get((nodes().indexOf(self()) + 2) % 8), new Message()); }",
                 "public void onStart() { send(null, new Message()); }",
                 "public void onStart() { onStart(); }",
+                "long fib(int n) { return n < 2 ? n : fib(n - 1) + fib(n - 2); } long value = fib(90);",
+                "public void onStart() { throw new Error(); }",
                 "boolean done; public void onStart() { while (!done) {} }",
                 "public void onStart() { do { try { id(); } catch (Throwable e) {} } while (true); }",
                 "public void onStart() { java.util.stream.IntStream.iterate(0, i -> i).sum(); }",
@@ -257,6 +343,10 @@ class NodeTest {
                 "static int count; public void onStart() { count++; }",
                 "static final List<Integer> LOG = new ArrayList<>();",
                 "static final int[] COUNTS = new int[8];",
+                "static class Box { final Set<Integer> ids = new HashSet<>(); } static final Box BOX = new Box();",
+                "static class Checks { @Finally boolean isNeverCalled() { return false; } }",
+                "Object value = new java.util.concurrent.ConcurrentHashMap<>();",
+                "enum Kind { A } record Key(Kind kind) {} int value = new Key(Kind.A).hashCode();",
                 "int count; @Always boolean counts() { return ++count > 0; }",
             })
     void isRefusedIfItsRunWouldNotRepeat(String member) throws IOException {
@@ -282,6 +372,8 @@ class NodeTest {
                 static final Message EMPTY = new Message();
                 static final Colour FIRST = Colour.BLUE;
                 Random own = new Random(id());
+                Map<String, Integer> ofLibrary = com.google.common.collect.Maps.newHashMap();
+                int hash = EMPTY.hashCode();
                 int rank = switch (FIRST) { case RED -> 0; case BLUE -> FIRST.rank(); };
                 public void onStart() { assert rounds == 3; sendAll(EMPTY); }""" + IGNORES_MESSAGES);
 

@@ -19,9 +19,12 @@ public final class InternalErrors {
         console.out().flush();
         List<Throwable> causes = Throwables.getCausalChain(thrown).reversed();
         if (causes.getFirst() instanceof OutOfMemoryError) {
-            console.report(
-                    "out of memory: Java's limit is " + (Runtime.getRuntime().maxMemory() >> 20)
-                            + " MiB. Raise it, as with DSIM_JAVA_OPTS=-Xmx8g, or choose a smaller run");
+            console.report("out of memory"
+                    + usersLine(console, causes.getFirst())
+                            .map(line -> " at " + line)
+                            .orElse("") + ": Java's limit is "
+                    + (Runtime.getRuntime().maxMemory() >> 20)
+                    + " MiB. Raise it, as with DSIM_JAVA_OPTS=-Xmx8g, or choose a smaller run");
             trace(console, thrown);
             return ExitCode.USAGE;
         }

@@ -138,7 +138,7 @@ final class RunAnswer {
                 hasUsersAlgorithm() ? shown : shown.with(Emphasis.DETAIL, details),
                 new Answer(ClaimSentences.of(result), ImmutableList.of()),
                 laterFailures(first),
-                Answer.of(silence)));
+                Answer.of(silence, answersWithMessages() ? messages() : "")));
     }
 
     /// Users cannot give their sentences an [Emphasis], so a short answer keeps all of these sentences.
@@ -306,8 +306,7 @@ final class RunAnswer {
     private Facts ownMetrics() {
         return Facts.topLevel(result.scenario().algorithms().stream()
                 .flatMap(algorithm -> algorithm.metrics().stream())
-                .filter(metric -> result.metrics().get(metric.name()) instanceof Measured measured
-                        && measured.value().isPresent())
+                .filter(this::isMeasured)
                 .map(metric -> new Fact("", metric.name(), value(metric)))
                 .distinct()
                 .collect(ImmutableList.toImmutableList()));
@@ -329,6 +328,11 @@ final class RunAnswer {
                 .words("", "passed check", Verdict::name)
                 .with(Column.below("", "observed"), RunText::explanation)
                 .build();
+    }
+
+    private boolean isMeasured(MetricDefinition metric) {
+        Measured measured = result.metrics().get(metric.name());
+        return measured != null && measured.value().isPresent();
     }
 
     private boolean hasValue(MetricDefinition metric) {
