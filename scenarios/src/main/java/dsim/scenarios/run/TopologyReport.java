@@ -93,6 +93,9 @@ final class TopologyReport implements ReportObserver, StateSink {
                 .words("node", "node", index -> nodes.get(index).host())
                 .words("name", "name in the file", names::get)
                 .deferred();
+        if (indexes.stream().allMatch(index -> isNumberOf(nodes.get(index), names.get(index)))) {
+            return List.of(table);
+        }
         String first = indexes.stream()
                 .limit(NAMED_MAX)
                 .map(index -> nodes.get(index).host() + " is '" + names.get(index) + "'")
@@ -101,6 +104,11 @@ final class TopologyReport implements ReportObserver, StateSink {
                 ? " With --json, the report lists all " + Numbers.grouped(nodes.size()) + " nodes."
                 : "";
         return List.of(table, Answer.of("In the graph's file, " + first + "." + others));
+    }
+
+    /// Whether a name in the graph's file only repeats the node's number, as `7` and `n7` do for n7.
+    private static boolean isNumberOf(Address node, String name) {
+        return name.equals(node.host()) || name.equals(node.host().replaceFirst("^\\D+", ""));
     }
 
     /// The usual drawing of a shape; empty if it has none.
