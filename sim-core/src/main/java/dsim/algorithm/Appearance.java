@@ -38,6 +38,7 @@ public final class Appearance {
     }
 
     private final String label;
+    private String details = "";
     private double share;
     private String group = "";
     private Optional<Meaning> meaning = Optional.empty();
@@ -68,6 +69,7 @@ public final class Appearance {
 
     private Appearance copy() {
         Appearance copy = new Appearance(label);
+        copy.details = details;
         copy.share = share;
         copy.group = group;
         copy.meaning = meaning;
@@ -91,6 +93,18 @@ public final class Appearance {
 
     public String label() {
         return label;
+    }
+
+    /// Internal: gives `dsim replay --until` a longer text to show instead of the label.
+    public Appearance details(String text) {
+        Appearance copy = copy();
+        copy.details = text;
+        return copy;
+    }
+
+    /// Internal: the longer text, or else the label.
+    public String details() {
+        return details.isEmpty() ? label : details;
     }
 
     /// Fills the node from below: 0 or less is empty, 1 or more is full.

@@ -66,7 +66,7 @@ function createLabelRoom(discs, radius, width, height, links) {
  * @param write draws a text around a point
  * @param place finds room for a label; see createLabelRoom
  */
-function drawLabels({moment: {nanos, nodes, marks, partition}, geometry, radius, colour, selected}, write, place) {
+function drawLabels({moment: {nanos, nodes, marks, partition}, geometry, radius, colour, selected, showsFields}, write, place) {
   const FEW = 10, BOLD = 'bold ' + FONT;
   const middle = geometry.ring.centre ?? [geometry.width / 2, geometry.height / 2];
   const fits = text => radius > 7.5 && measure(text) < 2 * radius + (radius < 13 ? 1 : 4);
@@ -102,7 +102,8 @@ function drawLabels({moment: {nanos, nodes, marks, partition}, geometry, radius,
     const state = [outage, ...roles.map(role => role.label).filter(role => !look.label.includes(role))].filter(Boolean).join(', ');
     const ofRole = roles.length ? colour.series[roles[0].look] : undefined;
     const isInside = showsIdentifier({identifier}) && look.label.endsWith(' ' + identifier);
-    const words = look.label === name || isInside || isCommon(look) ? '' : look.label, parts = words.length > 20 ? words.split(', ') : [words];
+    const words = look.label === name || isInside || isCommon(look) ? '' : look.label;
+    const parts = showsFields || words.length > 20 ? words.split(showsFields ? /, (?=\w+=)/ : ', ') : [words];
     return [{text: hasName ? name : '', style: isStarted ? colour.ink : colour.faint},
       {text: look.clock ? timeOfDay(look, nanos) : '', style: colour.ink, isBold: true},
       {text: state, style: outage ? colour.series[1] : ofRole, isBold: true},
@@ -141,6 +142,24 @@ function drawLabels({moment: {nanos, nodes, marks, partition}, geometry, radius,
     const inside = textInside(node), hasName = needsName(node, inside), centre = centreOf(node);
     write(inside, node.point[0], node.point[1] + 4.5, node.isStarted ? colour.ink : colour.faint);
     if (!label(node, linesOf(node, hasName), radius + 4, centre) && hasName) label(node, linesOf(node, false), radius + 4, centre);
+  }
+}
+
+/**
+ * Writes the type and the fields of each moving message where they hide no node and no label. Nodes have their labels outside, so the
+ * labels of messages prefer the inside.
+ */
+function drawFlightLabels(run, flights, {geometry, colour}, write, place) {
+  const FLIGHTS_LABELLED = 24, FIELDS = 2, LETTERS = 24;
+  if (flights.length > FLIGHTS_LABELLED) return;
+  for (const flight of flights) {
+    const {sent, type, isOver, point} = flight, fields = isRecord(run, sent) ? fieldsOf(run, sent).slice(0, FIELDS) : [];
+    const texts = [run.names[type] + (isOver ? ' lost' : ''), ...fields.map(field => cutTo(field, LETTERS))];
+    const outside = [2 * point[0] - geometry.width / 2, 2 * point[1] - geometry.height / 2];
+    const [x, y, step] = place.label(texts.map(text => ({text})), point, 9, outside) ?? [];
+    if (!step) continue;
+    texts.forEach((text, i) => write(text, x, y + i * step, colour.series[run.look[type] % 6]));
+    flight.written = texts;
   }
 }
 

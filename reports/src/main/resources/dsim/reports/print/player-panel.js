@@ -26,11 +26,13 @@ function describeNode(run, moment, position, steps) {
   const when = event => ` at ${withTiedUnits(clockTime(run.time[event]))}`;
   const sentenceOf = event => isRecord(run, event) && run.sentences.has(event)
       ? steps.find(step => step.event === event)?.text ?? forReader(run, run.sentences.get(event)) : inPlainWords(run, event);
-  return [`${node.shownName} is ${state}.`, ...describeLook(node.look, moment.nodes),
-    ...own(3, i => isTold(run, i)).map(i => sentenceOf(i) + when(i)),
-    ...own(1, i => run.kind[i] === run.SEND).map(i => `last sent ${run.names[run.name[i]]} to ${run.shownNames[run.link[i]]}${when(i)}`),
+  const {showsFields} = run.scene; // the table above already shows the label and the changes of fields
+  const isChangeOfFields = event => showsFields && /^[\p{L}\w$]+=/u.test(content(run, event));
+  return [`${node.shownName} is ${state}.`, ...showsFields ? [] : describeLook(node.look, moment.nodes),
+    ...own(3, i => isTold(run, i) && !isChangeOfFields(i)).map(i => sentenceOf(i) + when(i)),
+    ...own(1, i => run.kind[i] === run.SEND).map(i => `last sent ${describeMessage(run, i)} to ${run.shownNames[run.link[i]]}${when(i)}`),
     ...own(1, i => run.kind[i] === run.DELIVER).map(i =>
-        `last received ${run.names[run.name[run.link[i]]]} from ${run.shownNames[run.node[run.link[i]]]}${when(i)}`)];
+        `last received ${describeMessage(run, run.link[i])} from ${run.shownNames[run.node[run.link[i]]]}${when(i)}`)];
 }
 
 /** Shows tables, if they have changed. */

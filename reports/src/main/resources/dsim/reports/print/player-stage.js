@@ -102,7 +102,8 @@ function createStage(canvas) {
     flights.filter(flight => flight.isOver).forEach(flight => addCross(flight.point, size + 1));
     stroke(colour.bad, isFaint ? 1.5 : 3);
     pen.globalAlpha = 1;
-    if (!isFaint && width > 500 && moment.flights.filter(flight => !run.isHeartbeat[flight.type]).length <= LABELLED_MAX) {
+    if (!isFaint && !run.scene.showsFields && width > 500
+        && moment.flights.filter(flight => !run.isHeartbeat[flight.type]).length <= LABELLED_MAX) {
       flights.filter(({share}) => share > 0.15 && share < 0.85) // near a node, the name would be hidden
           .forEach(({point: [x, y], isOver}) => write(run.names[type] + (isOver ? ' lost' : ''), x, y - 11, style));
     }
@@ -226,6 +227,10 @@ function createStage(canvas) {
     fill(tintOf(look, colour) ?? colour.faint, 1);
   }
 
+  /** Whether a message can be seen, because neither its sender nor its receiver covers it. */
+  const isBetweenNodes = ({from, to, point: [x, y]}) =>
+    [from, to].map(node => moment.nodes[node].point).every(([nodeX, nodeY]) => Math.hypot(x - nodeX, y - nodeY) > radius);
+
   function drawNodesAndMessages(selected) {
     const byType = run.names.map(() => []);
     for (const flight of moment.flights) {
@@ -242,8 +247,9 @@ function createStage(canvas) {
     inFocus.forEach(flight => drawInFocus(flight, place));
     moment.nodes.forEach((node, position) => drawNode(node, position, position === selected));
     moment.marks.filter(mark => mark.point && mark.look.isOnRing).forEach(drawMark);
-    drawLabels({moment, geometry, radius, colour, selected}, write, place);
+    drawLabels({moment, geometry, radius, colour, selected, showsFields: run.scene.showsFields}, write, place);
     moment.contentsBeside = drawContents(pen, run, inFocus, place, colour);
+    if (run.scene.showsFields && width > 500) drawFlightLabels(run, byType.flat().filter(isBetweenNodes), {geometry, colour}, write, place);
   }
 
   /** In full screen, the picture is drawn as if it were small, and then enlarged with all its labels. */

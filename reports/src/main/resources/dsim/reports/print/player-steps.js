@@ -64,10 +64,18 @@ function findSteps(run) {
   return [...told, ...untold, ...chapters].sort((a, b) => a.at - b.at || a.order - b.order);
 }
 
+const cutTo = (text, letters) => text.length > letters ? beginning(text, letters - 1) + '…' : text;
+
+/** The type of a message. A message of a Java file also has its fields, because no narration explains it. */
+function describeMessage(run, sent) {
+  const LETTERS = 80;
+  return run.scene.showsFields && hasFields(run, sent) ? cutTo(content(run, sent), LETTERS) : run.names[run.name[sent]];
+}
+
 function describeStep(run, event) {
   const origin = run.origin(event), from = run.shownNames[run.node[origin]];
   if (run.isLocal(event)) return `${from}: ${inPlainWords(run, event)}`;
-  const type = run.names[run.name[origin]], to = run.shownNames[run.link[origin]];
+  const type = describeMessage(run, origin), to = run.shownNames[run.link[origin]];
   return origin === event ? `${from} sends ${type} to ${to}` : `${type} from ${from} to ${to} ${whyDropped(run, event)}`;
 }
 

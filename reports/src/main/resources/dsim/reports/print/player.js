@@ -298,8 +298,8 @@ function createPlayer(parent, colours, onTime) {
         ({name, identifier, outage, point, roles: roles.map(role => role.label), look, written})),
       marks: moment.marks.filter(mark => mark.point),
       links: moment.links.map(ends => ends.map(node => run.nodes[node])),
-      messages: moment.flights.map(({sent, share, isOver, point, type, content, box}) =>
-        ({identity: identity(run, sent), share, isLost: isOver, point, content, box, look: run.look[type]}))},
+      messages: moment.flights.map(({sent, share, isOver, point, type, content, box, written}) =>
+        ({identity: identity(run, sent), share, isLost: isOver, point, content, box, written, look: run.look[type]}))},
   };
   return player;
 }

@@ -179,6 +179,7 @@ final class Scene {
                 .put("onset", onsetNanos)
                 .put("hasPrograms", hasPrograms)
                 .put("hasTopology", hasTopology)
+                .put("showsFields", recorded.hasSnapshots)
                 .put("hasNews", !recorded.appearances.news.isEmpty())
                 .put("steps", recorded.appearances.steps.json())
                 .put("hasMoreSteps", recorded.appearances.steps.isFull())

@@ -1,6 +1,7 @@
 package dsim.scenarios.show.diagram;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.testkit.Chromium;
@@ -57,6 +58,34 @@ class TopologyPlayerIT {
         assertEquals(
                 List.of(columns, rows, links),
                 drawn("--topology " + shape + " --nodes " + nodes, RANKS.formatted(0), RANKS.formatted(1), LINKS));
+    }
+
+    @Test
+    void labelsShowTheIdThePlainFieldsAndTheFieldsOfMessages() throws IOException {
+        files.write("Echo.java", """
+            record Token(int hops) {}
+            class Echo extends dsim.algorithm.Node<Token> {
+                int[] counts = {1, 2, 3};
+                boolean isHolding;
+                int seen = 5;
+                int third;
+                public void onStart() { if (isFirst()) send(right(), new Token(id())); }
+                public void onMessage(dsim.actor.Address from, Token token) {}
+            }""");
+        files.write("g.dot", "graph { 1 -- 2 }");
+
+        List<String> page = drawn(
+                "--topology g.dot --latency 10ms",
+                "drawnAt(0.005).nodes[0].written.join('|')",
+                "drawnAt(0.005).messages[0].written.join('|')",
+                "drawnAt(0.005).nodes[0].look.tables[0].rows.map(row => row[0]).join('|')",
+                "document.body.textContent");
+
+        String id = page.getFirst().replaceFirst("id (\\d+).*", "$1");
+        assertEquals(
+                List.of("id " + id + "|isHolding=false|seen=5", "Token|hops=" + id, "id()|counts|isHolding|seen|third"),
+                page.subList(0, 3));
+        assertFalse(page.getLast().contains("n1 is '1'"));
     }
 
     @Test
