@@ -7,7 +7,9 @@ state that the standard library keeps for a program is reset piece by piece.
 from __future__ import annotations
 
 import atexit
+import contextlib
 import gc
+import itertools
 import logging
 import os
 import socket
@@ -18,7 +20,7 @@ import weakref
 from importlib.machinery import EXTENSION_SUFFIXES
 from typing import Any
 
-from . import files, locks, reports, signals
+from . import files, locks, reports, signals, threads
 from .patching import replace
 
 _REGISTRIES = (
@@ -31,6 +33,15 @@ _REGISTRIES = (
     ("multiprocessing.util", "_finalizer_registry"),
 )
 """The collections in which modules keep objects of the parent."""
+
+_EXIT_FLAGS = (
+    ("concurrent.futures.process", "_global_shutdown"),
+    ("concurrent.futures.thread", "_shutdown"),
+    ("multiprocessing.util", "_exiting"),
+)
+"""The variables in which modules note that the main thread of the parent has ended."""
+
+_DEFAULT_RECURSION_LIMIT = 1000
 
 _objects_of_parent: list[object] = []
 """They must stay alive. Their finalizers would flush the parent's buffers, and close descriptors of the child."""
@@ -66,6 +77,9 @@ def _reset_libraries() -> None:
     for module, registry in _REGISTRIES:
         if loaded.get(module):
             getattr(loaded[module], registry).clear()
+    for module, flag in _EXIT_FLAGS:
+        if loaded.get(module):
+            setattr(loaded[module], flag, False)
     if managers := loaded.get("multiprocessing.managers"):
         managers.BaseProxy._address_to_local.clear()
     if events := loaded.get("asyncio.events"):
@@ -77,6 +91,14 @@ def _reset_libraries() -> None:
     atexit.register(loaded["multiprocessing.util"]._exit_function)
 
 
+def _reset_interpreter() -> None:
+    replace(sys, stdin=sys.__stdin__, stdout=sys.__stdout__, stderr=sys.__stderr__, excepthook=sys.__excepthook__)
+    replace(threading, excepthook=threads.ignore_exception, _counter=itertools.count(1).__next__)
+    replace(threading.current_thread(), name="MainThread", _daemonic=False)
+    with contextlib.suppress(RecursionError):  # the frames of the parent are still on the stack
+        sys.setrecursionlimit(_DEFAULT_RECURSION_LIMIT)
+
+
 def forget_parent(environment: dict[str, str]) -> None:
     _objects_of_parent.extend(gc.get_objects())
     gc.freeze()  # or each collection would visit them
@@ -85,8 +107,7 @@ def forget_parent(environment: dict[str, str]) -> None:
     signals.reset()
     os.environ.clear()
     os.environ.update(environment)
-    replace(sys, stdin=sys.__stdin__, stdout=sys.__stdout__, stderr=sys.__stderr__)
-    replace(threading.current_thread(), name="MainThread", _daemonic=False)
+    _reset_interpreter()
     _forget_program()
     _reset_logging()
     _reset_libraries()

@@ -16,7 +16,7 @@ from builtins import open as real_open
 from importlib.machinery import SourceFileLoader
 from os import getpid, listdir, rename
 
-from . import channel, disk, identity, patching, preemption, reports, scheduler
+from . import channel, disk, edition, identity, patching, preemption, reports, scheduler
 
 _ALWAYS_LOADED = frozenset(("os", "io", "abc", "codecs", "site", "stat", "__main__", *sys.builtin_module_names))
 
@@ -63,6 +63,19 @@ def _is_missing(module_name: str) -> bool:
     return spec is None or (spec.submodule_search_locations is not None and _is_missing(module_name + ".__main__"))
 
 
+def _run_script(path: str, variables: dict[str, object]) -> None:
+    """Python deletes `__file__` after a script, unless `sys.exit` has ended it. A later child cannot import it then."""
+    keeps_file = not edition.has("START_METHODS")
+    try:
+        exec(_load(path), variables)
+    except SystemExit:
+        keeps_file = True
+        raise
+    finally:
+        if not keeps_file:
+            variables.pop("__file__", None)
+
+
 def run_main(path: str, module_name: str, arguments: list[str]) -> None:
     """Runs a file as `python PATH` does, or with a module name as `python -m NAME` does. Its path may be unknown."""
     sys.argv = [os.path.relpath(path) if path else "-m", *arguments]
@@ -73,7 +86,7 @@ def run_main(path: str, module_name: str, arguments: list[str]) -> None:
     main = sys.modules["__main__"] = types.ModuleType("__main__")
     vars(main).update(__file__=path, __builtins__=builtins)
     if not module_name:
-        exec(_load(path), vars(main))
+        _run_script(path, vars(main))
     elif not path and _is_missing(module_name):
         channel.send_last("missing")
     else:

@@ -4,13 +4,19 @@ from __future__ import annotations
 
 import importlib
 import mmap
+import os
 import sys
+from collections.abc import Callable
+from os import register_at_fork
 from typing import Any
 
 from . import edition, reports, scheduler
 from .patching import after_import, replace
 
 RECURSIVE_MUTEX = 0
+
+fork_callbacks: list[Callable[[], object]] = []
+"""The program's callbacks for `os.fork`. Python cannot unregister one, so a callback runs only while it is listed."""
 
 
 class SemLock:
@@ -95,7 +101,25 @@ def _report_exceptions(process: Any) -> None:
     replace(process.BaseProcess, _bootstrap=bootstrap_and_report)
 
 
+def _listed(callback: Callable[[], object]) -> Callable[[], object]:
+    def call() -> object:
+        return callback() if call in fork_callbacks else None
+
+    fork_callbacks.append(call)
+    return call
+
+
+def _register_at_fork(**callbacks: Any) -> None:
+    """The callbacks of a library always run, because the library stays loaded in a spawned child."""
+    caller = sys._getframe(2)  # the frame between is that of `Builtin`
+    if reports.is_program(caller.f_code.co_filename):
+        callbacks = {when: _listed(each) if callable(each) else each for when, each in callbacks.items()}
+    register_at_fork(**callbacks)
+
+
 def start() -> None:
+    if edition.has("START_METHODS"):
+        replace(os, register_at_fork=_register_at_fork)
     after_import("multiprocessing.context", _adapt_start_methods)
     after_import("multiprocessing.process", _report_exceptions)
     after_import("multiprocessing.connection", lambda connection: replace(connection, default_family="AF_INET"))

@@ -9,6 +9,7 @@ from __future__ import annotations
 import _thread
 import atexit
 import contextvars
+import datetime
 import functools
 import importlib
 import io
@@ -50,10 +51,29 @@ def _environment_of_server() -> dict[str, str]:
     return dict(os.environ)
 
 
+@functools.cache
+def _main_of_server() -> dict[str, str]:
+    """From Python 3.13.8 on, the server imports the main file at its start, so its children have it at any time."""
+    path = _library("spawn").get_preparation_data("").get("init_main_from_path")
+    return {"init_main_from_path": path} if path and sys.version_info >= (3, 13, 8) else {}
+
+
+def _fork(kept: tuple[int, ...], environment: dict[str, str]) -> int:
+    """The program's callbacks for `os.fork` do not run, and the child loses them."""
+    callbacks = multiprocess.fork_callbacks.copy()
+    multiprocess.fork_callbacks.clear()
+    pid = processes.fork_process(kept=kept, prepare=functools.partial(inheritance.forget_parent, environment))
+    if pid:
+        multiprocess.fork_callbacks.extend(callbacks)
+    return pid
+
+
 def _launch(popen: Any, process: Any) -> None:
     """Takes the place of `Popen._launch`. Pickling notes in `popen._fds` the descriptors that the child needs."""
     pickled = io.BytesIO()
     preparation = _library("spawn").get_preparation_data(process.name)
+    if popen.method == "forkserver":
+        preparation.update(_main_of_server())
     _library("context").set_spawning_popen(popen)
     try:
         for part in (preparation, process):
@@ -62,9 +82,7 @@ def _launch(popen: Any, process: Any) -> None:
         _library("context").set_spawning_popen(None)
     environment = _environment_of_server() if popen.method == "forkserver" else dict(os.environ)
     (popen.sentinel, to_parent), (from_parent, to_child) = os.pipe(), os.pipe()
-    popen.pid = processes.fork_process(
-        kept=(*popen._fds, to_parent, from_parent), prepare=functools.partial(inheritance.forget_parent, environment)
-    )
+    popen.pid = _fork((*popen._fds, to_parent, from_parent), environment)
     if not popen.pid:
         pickled.seek(0)
         contextvars.Context().run(_run_child, popen.method, pickled, from_parent)
@@ -103,4 +121,6 @@ def install(context: Any) -> None:
         replace(cls, _Popen=staticmethod(functools.partial(_start, cls._start_method)))
     after_import("multiprocessing.spawn", lambda spawn: replace(spawn, _fixup_main_from_path=loader.import_main))
     replace(Builtin, __reduce__=lambda function: function.__name__)  # for a target such as `time.sleep`
+    for name in ("now", "utcnow", "today"):  # a method is pickled by the name of its function
+        getattr(datetime.datetime, name).__func__.__name__ = name
     replace(_thread, Lock=threads.Lock)  # a manager is pickled with this class

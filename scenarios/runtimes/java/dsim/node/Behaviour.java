@@ -144,7 +144,8 @@ public enum Behaviour {
     UNNAMED_THREADS_BY_ID(9),
     /// An uncaught `ThreadDeath` counts like any other error.
     REPORTED_THREAD_DEATH(9),
-    /// Python's `multiprocessing` has the start methods `spawn` and `forkserver`, instead of always forking.
+    /// Python's `multiprocessing` has the start methods `spawn` and `forkserver`, instead of always forking. A script
+    /// loses its `__file__` when it ends, so a later child cannot import it.
     START_METHODS(9),
     ;
 

@@ -46,6 +46,7 @@ class PythonOracleIT {
                 "multicast.py",
                 "processes.py",
                 "spawning.py",
+                "late_children.py",
                 "hooks.py",
                 "redirections.py",
                 "streams.py"

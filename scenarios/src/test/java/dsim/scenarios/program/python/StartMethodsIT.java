@@ -43,6 +43,23 @@ class StartMethodsIT {
         assertEquals(List.of(line), lines);
     }
 
+    /// The rows without an edition are what CPython prints.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        return             | False
+        exit               | True
+        return, edition: 8 | True
+        """)
+    void aScriptLosesItsFileWhenItReturns(String keys, String line) throws IOException {
+        List<String> lines = run("""
+                import threading
+                threading.Timer(1, lambda: print('__file__' in globals())).start()
+                if sys.argv[1] == 'exit': sys.exit()
+                """, keys);
+
+        assertEquals(List.of(line), lines);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"spawn", "forkserver"})
     void aMainModuleWithoutAGuardFailsInItsChild(String method) throws IOException {

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import atexit
 import concurrent.futures
+import datetime
 import importlib
 import logging
 import multiprocessing
@@ -35,6 +36,8 @@ def describe(pipe: Any, descriptor: int) -> None:
     pipe.send((len(logging.root.handlers), logging.root.level, socket.getdefaulttimeout()))
     pipe.send((callable(signal.getsignal(signal.SIGTERM)), signal.getsignal(signal.SIGUSR1) == signal.SIG_IGN))
     pipe.send((os.environ["METHOD"], multiprocessing.get_start_method(), asyncio.run(asyncio.sleep(0, "loop"))))
+    pipe.send((sys.excepthook is print, threading.excepthook is print))
+    pipe.send((sys.getrecursionlimit(), threading.Thread().name))
 
 
 def inheritance(context: Any) -> None:
@@ -42,7 +45,7 @@ def inheritance(context: Any) -> None:
     with socket.create_server(("127.0.0.1", 0)) as listener:
         child = context.Process(target=describe, args=(theirs, listener.fileno()))
         child.start()
-    for _ in range(4):
+    for _ in range(6):
         print(ours.recv())
     child.join()
 
@@ -94,6 +97,7 @@ def needs_main() -> object:
 
 def errors(context: Any) -> None:
     with context.Pool(1) as pool:
+        print([type(pool.apply(clock)).__name__ for clock in (datetime.datetime.now, datetime.date.today)])
         try:
             print(pool.apply(needs_main), pool.apply(os.getpid) != os.getpid())
         except NameError as error:
@@ -134,12 +138,17 @@ if __name__ == "__main__":
     socket.setdefaulttimeout(600)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(7))
     signal.signal(signal.SIGUSR1, signal.SIG_IGN)
+    sys.excepthook = threading.excepthook = print  # type: ignore[assignment]
+    sys.setrecursionlimit(5000)
+    print(threading.Thread().name)
+    os.register_at_fork(before=lambda: seen.append("before fork"), after_in_child=lambda: seen.append("after fork"))
     atexit.register(print, "only the parent exits")
     print(multiprocessing.get_start_method(), sorted(multiprocessing.get_all_start_methods()))
-    for method in ("fork", "spawn", "forkserver"):
+    for method in ("spawn", "fork", "forkserver"):
         os.environ["METHOD"] = method
         inheritance(multiprocessing.get_context(method))
     socket.setdefaulttimeout(None)
     for method in ("spawn", "forkserver"):
         for question in (sharing, connections, errors, ends):
             question(multiprocessing.get_context(method))
+    print(seen)
