@@ -13,6 +13,7 @@ import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.storage.Origin;
 import dsim.scenarios.storage.Results;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -97,10 +98,11 @@ public record Divergence(
     /// The tables of the verdict, the checks, the faults and the metrics. Missing results have no visible column.
     static List<Table> tables(Optional<Results> stored, Optional<Results> now) {
         Columns columns = new Columns(stored, now);
+        String faults = now.isEmpty() ? "Faults (times in seconds)" : "Faults";
         return List.of(
                 columns.table("verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),
                 columns.table("comparedChecks", "Checks", columns::isShownOfCheck),
-                columns.table("comparedFaults", "Faults", key -> columns.isCompared(key, Results.FAULTS)),
+                columns.table("comparedFaults", faults, key -> columns.isCompared(key, Results.FAULTS)),
                 columns.table("comparedMetrics", "Metrics", key -> columns.isCompared(key, Results.METRICS)));
     }
 
@@ -120,9 +122,13 @@ public record Divergence(
                     || (key.isVacuityOfCheck() && stored.orElse(NONE).get(key).equals(true));
         }
 
-        private static Value shown(Results results, Results.Key key) {
+        private Value shown(Results results, Results.Key key) {
             if (key.isVacuityOfCheck() && results.get(key) instanceof Boolean isVacuous) {
                 return Value.of(isVacuous ? "yes" : "no"); // a boolean would print as "passed" or "FAILED"
+            }
+            // A comparison shows nanoseconds, because rounding could hide a difference.
+            if (now.isEmpty() && key.isTimeOfFault() && results.get(key) instanceof BigDecimal nanos) {
+                return new Value.Time(nanos.longValue());
             }
             return results.shown(key);
         }

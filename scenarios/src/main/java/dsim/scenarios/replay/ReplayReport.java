@@ -105,10 +105,11 @@ public final class ReplayReport {
         return Document.of(
                 record.plan().name() + ": the record, without a replay",
                 Status.INCONCLUSIVE,
-                "these are the stored results; only a replay of the programs can verify them",
+                "the stored verdict is " + stored.results().get(Results.Key.of(Results.VERDICT))
+                        + "; only a replay of the programs can verify it",
                 ImmutableList.<Section>builder()
                         .add(facts, verified(false, "no: the programs were not replayed"))
-                        .addAll(Divergence.tables(Optional.of(stored.results()), Optional.empty()))
+                        .addAll(Divergence.tables(Optional.of(stored.results().withoutIdleMetrics()), Optional.empty()))
                         .build());
     }
 

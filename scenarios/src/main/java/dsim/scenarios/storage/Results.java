@@ -65,6 +65,11 @@ public record Results(ImmutableMap<Key, Object> values) {
             return field.equals(CHECKS) && part.equals(VACUOUS);
         }
 
+        /// Whether the value is the time of a fault, in nanoseconds.
+        public boolean isTimeOfFault() {
+            return field.equals(FAULTS) && (part.equals("armedAt") || part.equals("firedAt"));
+        }
+
         /// Whether this is a result of that name, or a check on it.
         boolean concerns(String result) {
             return field.equals(result)
@@ -123,6 +128,22 @@ public record Results(ImmutableMap<Key, Object> values) {
 
     private static void putParts(Map<Key, Object> values, String field, String name, Map<?, ?> parts) {
         parts.forEach((part, value) -> values.put(new Key(field, name, part.toString()), value));
+    }
+
+    /// These results without the metrics that have measured nothing. A record does not contain the number of samples,
+    /// so a metric counts as idle if it has no value, or if it has several parts that are all zero.
+    public Results withoutIdleMetrics() {
+        return new Results(ImmutableMap.copyOf(
+                Maps.filterKeys(values, key -> !(key.field().equals(METRICS) && isIdle(key.name())))));
+    }
+
+    private boolean isIdle(String metric) {
+        List<Key> parts = values.keySet().stream()
+                .filter(key -> key.field().equals(METRICS) && key.name().equals(metric))
+                .toList();
+        return parts.size() == 1
+                ? number(parts.getFirst()).isEmpty()
+                : parts.stream().allMatch(part -> number(part).orElse(0) == 0);
     }
 
     /// The value at a place; an empty [Optional] if there is none.

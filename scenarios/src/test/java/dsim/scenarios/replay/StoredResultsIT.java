@@ -1,8 +1,12 @@
 package dsim.scenarios.replay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.testkit.JavaLab;
+import dsim.scenarios.testkit.Program;
+import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +55,44 @@ class StoredResultsIT {
         lab.program("Agent", "new ProcessBuilder(\"true\").start();");
 
         assertShownUnverified("replay record --run-programs", 2);
+    }
+
+    @Test
+    void areShownIfPythonIsMissing() throws IOException, InterruptedException {
+        PythonLab.assumePython();
+        lab.write("a.py", "print(1)");
+        lab.write("s.yaml", "{stop: {at: 1s}, nodes: {p: {python: a.py}}}");
+        lab.dsim("run s.yaml --out new").assertSays(0);
+        Map<String, String> noPython =
+                Map.of("DSIM_PYTHON", lab.directory().resolve("none").toString());
+
+        try (Program replay = Program.withEnvironment(lab.directory(), noPython, "replay", "new", "--run-programs")) {
+            replay.prints("the stored verdict is pass");
+            assertEquals(2, replay.exitCode());
+        }
+    }
+
+    @Test
+    void comeWithAWarningInPlaceOfAPage() {
+        lab.dsim("replay record --html p.html")
+                .assertSays(2, "--html p.html: nothing was written", "the stored verdict is pass");
+
+        assertFalse(Files.exists(lab.directory().resolve("p.html")));
+    }
+
+    @Test
+    void omitIdleMetricsAndShowTimesInSeconds() throws IOException {
+        lab.program("Agent", "Thread.sleep(9000);");
+        lab.write("s.yaml", "{stop: {at: 2s}, nodes: {p: {java: Agent.java}}, faults: [{at: 1s, crash: p}]}");
+        lab.dsim("run s.yaml --out new").assertSays(0);
+        JsonNode metrics =
+                JSON.readTree(lab.directory().resolve("new/run.json")).get("metrics");
+        assertTrue(metrics.has("election.messages") && metrics.has("requests.done"), metrics.toString());
+
+        Shell.Said said = lab.dsim("replay new");
+
+        said.assertSays(2, "times in seconds", "firedAt 1.000", "messages.sent 0");
+        assertFalse(said.out().contains("election.") || said.out().contains("requests."), said.out());
     }
 
     @Test
