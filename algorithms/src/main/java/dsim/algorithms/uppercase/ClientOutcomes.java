@@ -8,6 +8,7 @@ import dsim.algorithm.Deployment;
 import dsim.algorithms.uppercase.Uppercase.ClientConfig;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Asked;
+import dsim.algorithms.uppercase.UppercaseObservation.Cut;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
@@ -45,12 +46,14 @@ final class ClientOutcomes implements ReportObserver {
 
     @Override
     public void on(TraceEvent event) {
-        if (event.subject() instanceof Asked) {
-            askedAtNanos.put(event.node(), event.timeNanos());
-        } else if (event.subject() instanceof Answered answered) {
-            add(event, "has its answer", ": \"" + Ascii.truncate(answered.text().strip(), TEXT_MAX, "…") + "\"");
-        } else if (event.subject() instanceof Failed failed) {
-            add(event, "gives up", ": " + failed.explanation());
+        if (event.subject() instanceof UppercaseObservation observation) {
+            switch (observation) {
+                case Asked _ -> askedAtNanos.put(event.node(), event.timeNanos());
+                case Answered(String text) ->
+                    add(event, "has its answer", ": \"" + Ascii.truncate(text.strip(), TEXT_MAX, "…") + "\"");
+                case Failed failed -> add(event, "gives up", ": " + failed.explanation());
+                case Cut _ -> {} // it does not end a request
+            }
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             add(event, "crashes", ", without an answer");
         }

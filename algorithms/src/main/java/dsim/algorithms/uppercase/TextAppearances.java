@@ -9,6 +9,7 @@ import dsim.algorithms.uppercase.Uppercase.ClientConfig;
 import dsim.algorithms.uppercase.Uppercase.Protocol;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Asked;
+import dsim.algorithms.uppercase.UppercaseObservation.Cut;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 import dsim.document.Numbers;
 import dsim.document.Table;
@@ -48,39 +49,49 @@ final class TextAppearances implements Function<TraceEvent, Map<Address, Appeara
         ClientConfig client = clients.get(node);
         if (event.subject() instanceof Text text) {
             return onText(event, quoted(text.text()));
-        } else if (client == null) {
-            return ImmutableMap.of();
-        } else if (event.subject() instanceof Asked) {
-            open.put(node.host(), new ArrayList<>());
-            String text = quoted(client.text());
-            String news = node.host() + " sends " + text + " over " + client.transport();
-            return ImmutableMap.of(
-                    node,
-                    Appearance.of("sent " + text)
-                            .group("waits for its answer", Meaning.PENDING)
-                            .news(news)
-                            .caption(news));
-        } else if (event.subject() instanceof Answered answered) {
-            String answer = quoted(answered.text());
-            Appearance served = Appearance.of(answer)
-                    .group("has its answer", Meaning.SETTLED)
-                    .share(1);
-            String lesson = client.transport() == Protocol.UDP
-                    ? "over UDP, the text is one datagram, and the answer is another"
-                    : "over TCP, the client opens a connection, and the answer comes back through it";
-            return conclude(event, served, "has its answer " + answer, lesson);
-        } else if (event.subject() instanceof Failed failed) {
-            Appearance unserved = Appearance.of("no answer").wrong("has given up");
-            if (failed.reason().isEmpty()) {
-                return conclude(
-                        event, unserved, "gives up", "the client does not count an empty datagram as an answer");
-            }
-            String lesson = client.transport() == Protocol.UDP
-                    ? "UDP neither repeats a datagram nor confirms its arrival, so a client needs a timeout"
-                    : "over TCP, the client waits until its connection fails or ends, or until its time is over";
-            return conclude(event, unserved, "gives up: " + failed.reason(), lesson);
         }
-        return ImmutableMap.of();
+        if (client == null || !(event.subject() instanceof UppercaseObservation observation)) {
+            return ImmutableMap.of();
+        }
+        return switch (observation) {
+            case Asked _ -> onAsked(node, client);
+            case Answered answered -> onAnswered(event, client, answered);
+            case Failed failed -> onFailed(event, client, failed);
+            case Cut _ -> ImmutableMap.of(); // the client shows the part that has arrived
+        };
+    }
+
+    private ImmutableMap<Address, Appearance> onAsked(Address node, ClientConfig client) {
+        open.put(node.host(), new ArrayList<>());
+        String text = quoted(client.text());
+        String news = node.host() + " sends " + text + " over " + client.transport();
+        return ImmutableMap.of(
+                node,
+                Appearance.of("sent " + text)
+                        .group("waits for its answer", Meaning.PENDING)
+                        .news(news)
+                        .caption(news));
+    }
+
+    private ImmutableMap<Address, Appearance> onAnswered(TraceEvent event, ClientConfig client, Answered answered) {
+        String answer = quoted(answered.text());
+        Appearance served =
+                Appearance.of(answer).group("has its answer", Meaning.SETTLED).share(1);
+        String lesson = client.transport() == Protocol.UDP
+                ? "over UDP, the text is one datagram, and the answer is another"
+                : "over TCP, the client opens a connection, and the answer comes back through it";
+        return conclude(event, served, "has its answer " + answer, lesson);
+    }
+
+    private ImmutableMap<Address, Appearance> onFailed(TraceEvent event, ClientConfig client, Failed failed) {
+        Appearance unserved = Appearance.of("no answer").wrong("has given up");
+        if (failed.reason().isEmpty()) {
+            return conclude(event, unserved, "gives up", "the client does not count an empty datagram as an answer");
+        }
+        String lesson = client.transport() == Protocol.UDP
+                ? "UDP neither repeats a datagram nor confirms its arrival, so a client needs a timeout"
+                : "over TCP, the client waits until its connection fails or ends, or until its time is over";
+        return conclude(event, unserved, "gives up: " + failed.reason(), lesson);
     }
 
     private ImmutableMap<Address, Appearance> onText(TraceEvent event, String text) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithms.uppercase.Uppercase.ClientConfig;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
+import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.algorithms.uppercase.UppercaseObservation.Cut;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 import dsim.document.Answer;
@@ -31,14 +32,20 @@ final class UppercaseCall implements LiveObserver {
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Text part) {
             answer = Optional.of(answer.orElse("") + part.text()); // the time may be over before the server closes
-        } else if (event.subject() instanceof Cut cut) {
-            missing = cut.bytes();
-        } else if (event.subject() instanceof Answered answered) {
-            answer = Optional.of(answered.text());
-            isAnswered = true;
-        } else if (event.subject() instanceof Failed failed) {
-            failure = Optional.of("no answer from " + config.server() + ": " + failed.explanation());
+        } else if (event.subject() instanceof UppercaseObservation observation) {
+            switch (observation) {
+                case Cut cut -> missing = cut.bytes();
+                case Answered answered -> onAnswered(answered);
+                case Failed failed ->
+                    failure = Optional.of("no answer from " + config.server() + ": " + failed.explanation());
+                case Asked _ -> {} // the configuration already names the server
+            }
         }
+    }
+
+    private void onAnswered(Answered answered) {
+        answer = Optional.of(answered.text());
+        isAnswered = true;
     }
 
     @Override

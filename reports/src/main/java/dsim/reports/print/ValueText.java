@@ -60,7 +60,7 @@ final class ValueText {
             return Numbers.significant(estimate.mean(), 3) + " (" + Numbers.significant(estimate.low(), 3) + " to "
                     + Numbers.significant(estimate.high(), 3) + ")";
         }
-        int decimals = (int) StrictMath.max(0, StrictMath.min(9, 1 - StrictMath.floor(StrictMath.log10(scale))));
+        int decimals = (int) Math.clamp(1 - StrictMath.floor(StrictMath.log10(scale)), 0, 9);
         boolean isSymmetric = StrictMath.abs(estimate.low() + half - estimate.mean()) <= half / 100;
         return Numbers.grouped(estimate.mean(), decimals)
                 + (isSymmetric

@@ -74,7 +74,7 @@ class AsPlannedIT {
     }
 
     private static List<String> leaders(RunResult result) {
-        return Lists.transform(result.roles().reversed().getFirst().holders(), Address::host);
+        return Lists.transform(result.roles().getLast().holders(), Address::host);
     }
 
     @ParameterizedTest

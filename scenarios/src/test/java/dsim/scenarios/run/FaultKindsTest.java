@@ -45,7 +45,7 @@ class FaultKindsTest {
     }
 
     private static Fault faultOf(FaultKind kind) {
-        return exampleOf(kind).faults().entries().reversed().getFirst().fault();
+        return exampleOf(kind).faults().entries().getLast().fault();
     }
 
     @ParameterizedTest

@@ -49,7 +49,7 @@ public final class SimulatedExchange implements Actor<FeedMessage, SimulatedExch
             PriceScript script) implements Scripted {
         @Override
         public Duration scriptLength() {
-            return Duration.of(script.rows().reversed().getFirst().micros(), ChronoUnit.MICROS);
+            return Duration.of(script.rows().getLast().micros(), ChronoUnit.MICROS);
         }
     }
 

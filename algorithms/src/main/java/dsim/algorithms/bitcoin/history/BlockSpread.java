@@ -12,9 +12,13 @@ import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.BlockMessage;
 import dsim.algorithms.bitcoin.protocol.client.ClientObservation.Submitting;
 import dsim.algorithms.bitcoin.protocol.peer.PeerConfig;
+import dsim.algorithms.bitcoin.protocol.peer.PeerObservation;
 import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.BlockAccepted;
+import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.BlockAnnounced;
 import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.BlockIgnored;
 import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.BlockRejected;
+import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.Connected;
+import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.PeerMisbehaved;
 import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.SideBlockStored;
 import dsim.document.Numbers;
 import dsim.trace.MessageSink;
@@ -98,17 +102,25 @@ public final class BlockSpread implements MessageSink {
             if (tampered.add(shows.content())) {
                 added.forEach(this::inspect);
             }
-        } else if (fact instanceof SideBlockStored kept) {
-            remember(node, kept.hash(), kept.content());
-            notRejected(node, kept.hash(), kept.content());
-        } else if (fact instanceof BlockAccepted took) {
-            took(node, took);
-        } else if (fact instanceof BlockRejected rejected) {
-            arrived(rejected.content());
-        } else if (fact instanceof BlockIgnored ignored) {
-            arrived(ignored.content());
-            notRejected(node, ignored.hash(), ignored.content());
+        } else if (fact instanceof PeerObservation observation) {
+            switch (observation) {
+                case SideBlockStored kept -> onSideBlockStored(node, kept);
+                case BlockAccepted took -> took(node, took);
+                case BlockRejected rejected -> arrived(rejected.content());
+                case BlockIgnored ignored -> onBlockIgnored(node, ignored);
+                case Connected _, PeerMisbehaved _, BlockAnnounced _ -> {} // none of these judges a block
+            }
         }
+    }
+
+    private void onSideBlockStored(String node, SideBlockStored kept) {
+        remember(node, kept.hash(), kept.content());
+        notRejected(node, kept.hash(), kept.content());
+    }
+
+    private void onBlockIgnored(String node, BlockIgnored ignored) {
+        arrived(ignored.content());
+        notRejected(node, ignored.hash(), ignored.content());
     }
 
     private void notRejected(String node, Hash256 hash, Hash256 content) {

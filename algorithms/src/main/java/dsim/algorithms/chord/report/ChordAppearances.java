@@ -9,13 +9,19 @@ import dsim.algorithm.Sketch;
 import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
+import dsim.algorithms.chord.protocol.ChordObservation;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.chord.protocol.ChordObservation.Dropped;
 import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
+import dsim.algorithms.chord.protocol.ChordObservation.IdentifierShared;
+import dsim.algorithms.chord.protocol.ChordObservation.Joined;
 import dsim.algorithms.chord.protocol.ChordObservation.Left;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
+import dsim.algorithms.chord.protocol.ChordObservation.NotJoined;
+import dsim.algorithms.chord.protocol.ChordObservation.Progress;
 import dsim.algorithms.chord.protocol.ChordObservation.Stored;
+import dsim.algorithms.chord.protocol.ChordObservation.Unreachable;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.trace.TraceEvent;
 import java.math.BigInteger;
@@ -92,40 +98,42 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
             return ImmutableMap.of();
         }
         Map<Address, Appearance> changed = new LinkedHashMap<>();
-        if (event.subject() instanceof Linked linked) {
-            linked.successors().forEach(peer -> meet(peer, changed));
-            linked.predecessor().ifPresent(peer -> meet(peer, changed));
-            Linked before = members.put(linked.self().id(), linked);
-            Optional<Peer> next = successor(linked);
-            boolean isNews = event.timeNanos() > 0
-                    && (before == null || !successor(before).equals(next));
-            if (before == null && isNews && !next.equals(Optional.of(linked.self()))) {
-                newcomers.add(linked.self().id());
-            } else if (!newcomers.contains(linked.self().id())) {
-                admitSuccessors(linked);
-            }
-            changed.put(place(linked.self()), isNews && !isExercise ? withNews(linked, before == null) : of(linked));
-            showMemberBefore(linked.self().id(), changed);
-        } else if (event.subject() instanceof Left left) {
-            remove(left.self(), changed);
-        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+        if (event.kind() == TraceEvent.Kind.CRASH) {
             members.values().stream()
                     .map(Linked::self)
                     .filter(member -> member.address().equals(event.node()))
                     .toList()
                     .forEach(member -> remove(member, changed));
-        } else if (event.subject() instanceof LookedUp lookup && !isExercise) {
-            showLookup(lookup, changed);
-        } else if (event.subject() instanceof Answered) {
-            working.askedLookup(event).ifPresent(lookup -> showSteps(lookup, steps, changed));
-        } else if (event.subject() instanceof Fingers table) {
-            showAgain(table.self(), changed);
-        } else if (event.subject() instanceof Stored entry) {
-            showAgain(entry.self(), changed);
-        } else if (event.subject() instanceof Dropped entry) {
-            showAgain(entry.self(), changed);
+        } else if (event.subject() instanceof ChordObservation observation) {
+            switch (observation) {
+                case Linked linked -> onLinked(event, linked, changed);
+                case Left left -> remove(left.self(), changed);
+                case LookedUp lookup when !isExercise -> showLookup(lookup, changed);
+                case LookedUp _ -> {} // an exercise shows the steps of a lookup when it is answered
+                case Answered _ -> working.askedLookup(event).ifPresent(lookup -> showSteps(lookup, steps, changed));
+                case Fingers table -> showAgain(table.self(), changed);
+                case Stored entry -> showAgain(entry.self(), changed);
+                case Dropped entry -> showAgain(entry.self(), changed);
+                case Joined _, NotJoined _, IdentifierShared _, Progress _, Unreachable _ -> {} // not drawn
+            }
         }
         return ImmutableMap.copyOf(changed);
+    }
+
+    private void onLinked(TraceEvent event, Linked linked, Map<Address, Appearance> changed) {
+        linked.successors().forEach(peer -> meet(peer, changed));
+        linked.predecessor().ifPresent(peer -> meet(peer, changed));
+        Linked before = members.put(linked.self().id(), linked);
+        Optional<Peer> next = successor(linked);
+        boolean isNews =
+                event.timeNanos() > 0 && (before == null || !successor(before).equals(next));
+        if (before == null && isNews && !next.equals(Optional.of(linked.self()))) {
+            newcomers.add(linked.self().id());
+        } else if (!newcomers.contains(linked.self().id())) {
+            admitSuccessors(linked);
+        }
+        changed.put(place(linked.self()), isNews && !isExercise ? withNews(linked, before == null) : of(linked));
+        showMemberBefore(linked.self().id(), changed);
     }
 
     /// Shows a member that has a new successor.

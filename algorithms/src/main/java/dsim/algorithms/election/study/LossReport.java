@@ -113,7 +113,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
 
     /// The conclusion at the highest loss.
     private Stream<String> shortConclusion(List<LossResult> ofSize, boolean namesSize) {
-        List<String> all = conclusionsByLoss(ofSize).reversed().getFirst();
+        List<String> all = conclusionsByLoss(ofSize).getLast();
         int room = results.size() > FEW_ROWS ? 1 : SENTENCES_BESIDE_TWO_LOSSES;
         List<String> sentences =
                 Lists.newArrayList(namesSize || hasRoomForCommand() ? all : Iterables.limit(all, room));

@@ -2,6 +2,15 @@ package dsim.algorithms.gossip.report;
 
 import dsim.algorithm.local.NodeResult;
 import dsim.algorithms.gossip.protocol.GossipObservation;
+import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
+import dsim.algorithms.gossip.protocol.GossipObservation.Delivered;
+import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
+import dsim.algorithms.gossip.protocol.GossipObservation.ListReported;
+import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
+import dsim.algorithms.gossip.protocol.GossipObservation.Originated;
+import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
+import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
+import dsim.algorithms.gossip.protocol.GossipObservation.SeedsUnresponsive;
 import dsim.algorithms.gossip.protocol.Receipt;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
@@ -22,23 +31,27 @@ public final class GossipResult implements NodeResult {
 
     @Override
     public void on(TraceEvent event) {
-        Object subject = event.subject();
-        if (subject instanceof GossipObservation.Registered registered) {
-            isSeed = true;
-            peers.add(registered.peer().name());
-        } else if (subject instanceof GossipObservation.Removed removed) {
-            peers.remove(removed.peer().name());
-        } else if (subject instanceof GossipObservation.Joined) {
-            isPeer = true;
-        } else if (subject instanceof GossipObservation.NeighboursAdded added) {
-            added.neighbours().forEach(peer -> peers.add(peer.name()));
-        } else if (subject instanceof GossipObservation.DeclaredDead dead) {
-            peers.remove(dead.neighbour().name());
-        } else if (subject instanceof GossipObservation.Originated) {
-            originated++;
-        } else if (subject instanceof Receipt) {
+        if (event.subject() instanceof Receipt) {
             received++;
         }
+        if (!(event.subject() instanceof GossipObservation observation)) {
+            return;
+        }
+        switch (observation) {
+            case Registered registered -> onRegistered(registered);
+            case Removed removed -> peers.remove(removed.peer().name());
+            case Joined _ -> isPeer = true;
+            case NeighboursAdded added -> added.neighbours().forEach(peer -> peers.add(peer.name()));
+            case DeclaredDead dead -> peers.remove(dead.neighbour().name());
+            case Originated _ -> originated++;
+            case Delivered _ -> {} // counted above, like the receipts of the lab's protocol
+            case ListReported _, SeedsUnresponsive _ -> {} // these change no list of peers
+        }
+    }
+
+    private void onRegistered(Registered registered) {
+        isSeed = true;
+        peers.add(registered.peer().name());
     }
 
     @Override

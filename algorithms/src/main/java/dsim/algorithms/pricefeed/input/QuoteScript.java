@@ -38,8 +38,7 @@ public record QuoteScript(ImmutableList<Row> rows) {
 
     /// The time from the arrival of the first row to the arrival of the last row.
     public Duration length() {
-        return Duration.of(
-                rows.reversed().getFirst().arrivesMicros() - rows.getFirst().arrivesMicros(), ChronoUnit.MICROS);
+        return Duration.of(rows.getLast().arrivesMicros() - rows.getFirst().arrivesMicros(), ChronoUnit.MICROS);
     }
 
     /// The script in the order of its Unix times, since tables list the newest quote first, or one market after

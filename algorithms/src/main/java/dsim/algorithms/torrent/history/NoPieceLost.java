@@ -2,9 +2,12 @@ package dsim.algorithms.torrent.history;
 
 import dsim.actor.Address;
 import dsim.algorithms.torrent.protocol.PieceSet;
+import dsim.algorithms.torrent.protocol.TransferObservation;
+import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
 import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
 import dsim.algorithms.torrent.protocol.TransferObservation.Left;
 import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
+import dsim.algorithms.torrent.protocol.TransferObservation.PieceCorrupt;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.trace.StateSink;
@@ -35,18 +38,25 @@ public final class NoPieceLost implements Condition, StateSink {
 
     @Override
     public void on(TraceEvent event) {
-        if (event.kind() == TraceEvent.Kind.CRASH || event.subject() instanceof Left) {
+        if (event.kind() == TraceEvent.Kind.CRASH) {
             setPresent(event.node(), false);
-        } else if (event.subject() instanceof Joined joined) {
-            setPresent(event.node(), true);
-            if (joined.missing() == 0) {
-                hasBegun = true;
-                for (int piece = 0; piece < copies.length; piece++) {
-                    store(event.node(), piece);
-                }
+        } else if (event.subject() instanceof TransferObservation observation) {
+            switch (observation) {
+                case Joined joined -> onJoined(event.node(), joined);
+                case PieceCompleted completed -> store(event.node(), completed.piece());
+                case Left _ -> setPresent(event.node(), false);
+                case PieceCorrupt _, Completed _ -> {} // the node has the same pieces as before
             }
-        } else if (event.subject() instanceof PieceCompleted completed) {
-            store(event.node(), completed.piece());
+        }
+    }
+
+    private void onJoined(Address node, Joined joined) {
+        setPresent(node, true);
+        if (joined.missing() == 0) {
+            hasBegun = true;
+            for (int piece = 0; piece < copies.length; piece++) {
+                store(node, piece);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
 import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
 import dsim.algorithms.torrent.protocol.TransferObservation.Left;
 import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
+import dsim.algorithms.torrent.protocol.TransferObservation.PieceCorrupt;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,13 +56,14 @@ public final class TransferAppearances implements Function<TraceEvent, Map<Addre
         Address node = event.node();
         if (!(event.subject() instanceof TransferObservation observation) || !nodes.contains(node)) {
             return showDecision(event);
-        } else if (observation instanceof Joined start) {
-            joined.put(node, start);
-            pieces.put(node, start.pieces());
-        } else if (observation instanceof PieceCompleted) {
-            pieces.merge(node, 1, Integer::sum);
-        } else if (observation instanceof Left) {
-            return ImmutableMap.of(node, Appearance.of("left").news(node.host() + " leaves"));
+        }
+        switch (observation) {
+            case Joined start -> onJoined(node, start);
+            case PieceCompleted _ -> pieces.merge(node, 1, Integer::sum);
+            case Left _ -> {
+                return ImmutableMap.of(node, Appearance.of("left").news(node.host() + " leaves"));
+            }
+            case PieceCorrupt _, Completed _ -> {} // the node has the same pieces as before
         }
         Joined start = joined.get(node);
         if (start == null) {
@@ -74,6 +76,11 @@ public final class TransferAppearances implements Function<TraceEvent, Map<Addre
             now = now.step(isLast ? caption : "").news(node.host() + " has the whole file");
         }
         return ImmutableMap.of(node, now);
+    }
+
+    private void onJoined(Address node, Joined start) {
+        joined.put(node, start);
+        pieces.put(node, start.pieces());
     }
 
     private boolean hasWholeFile(Address node) {

@@ -70,7 +70,6 @@ class ReleaseArchiveIT {
     void loadsItsClassesFromAnArchiveAfterAMove() throws IOException, InterruptedException {
         assumeTrue(Files.exists(Path.of("target/dsim.classlist")), "the build has left out the list of classes");
 
-        // JDK 17 archives no classes of a jar with a blank in its path.
         String out = sh("dsim --version; cp -R '" + home
                 + "' moved; DSIM_JAVA_OPTS=-Xlog:class+load moved/bin/dsim --version | grep 'cli.Main source'");
 

@@ -51,7 +51,7 @@ public final class TargetType extends ValueType<Target> {
                 if (values.get(LAST).isEmpty()) {
                     return Optional.empty(); // the group's invalid count has been reported
                 }
-                Address last = values.get(LAST).reversed().getFirst();
+                Address last = values.get(LAST).getLast();
                 scope.targetAsLast(last);
                 return Optional.of(new Target.Nodes(ImmutableList.of(last)));
             });
