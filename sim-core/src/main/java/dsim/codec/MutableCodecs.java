@@ -9,6 +9,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -40,14 +42,17 @@ final class MutableCodecs {
     @SuppressWarnings("JdkObsolete") // the user has chosen a LinkedList
     private static final ImmutableList<Kind<Collection<Object>>> COLLECTIONS = ImmutableList.of(
             new Kind<>(SortedSet.class, TreeSet::new),
+            new Kind<>(EnumSet.class, TreeSet::new),
             new Kind<>(Set.class, LinkedHashSet::new),
             new Kind<>(PriorityQueue.class, PriorityQueue::new),
             new Kind<>(LinkedList.class, LinkedList::new),
             new Kind<>(Queue.class, ArrayDeque::new),
             new Kind<>(Collection.class, ArrayList::new));
 
-    private static final ImmutableList<Kind<Map<Object, Object>>> MAPS =
-            ImmutableList.of(new Kind<>(SortedMap.class, TreeMap::new), new Kind<>(Map.class, LinkedHashMap::new));
+    private static final ImmutableList<Kind<Map<Object, Object>>> MAPS = ImmutableList.of(
+            new Kind<>(SortedMap.class, TreeMap::new),
+            new Kind<>(EnumMap.class, TreeMap::new),
+            new Kind<>(Map.class, LinkedHashMap::new));
 
     private MutableCodecs() {}
 

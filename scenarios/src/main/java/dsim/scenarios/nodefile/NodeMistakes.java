@@ -16,10 +16,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.FieldNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
-import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /// Finds the code in a user's file by which the same seed would not give the same run. It catches mistakes, and is no
@@ -69,20 +66,11 @@ final class NodeMistakes {
                     "this would end dsim, and not the node: return from the handler, and set no further timer",
                     "lang/(System|Runtime)\\.(exit|halt)\\("));
 
-    /// The library's types whose objects cannot change.
-    private static final Pattern CONSTANT_TYPE =
-            Pattern.compile("java/lang/(String|Integer|Long|Double|Float|Short|Byte"
-                    + "|Character|Boolean|Class)|java/(time|math)/.*|java/util/(regex/Pattern|Comparator|Locale|logging/Logger)"
-                    + "|dsim/actor/(Address|ByteString)|com/google/common/collect/Immutable\\w+");
-
-    /// The calls that return a collection that cannot change.
-    private static final Pattern CONSTANT_FACTORY =
-            Pattern.compile("java/util/((List|Set|Map)\\.(of|ofEntries|copyOf)|stream/Stream\\.toList)");
-
     private static final Pattern CHECK_OR_METRIC =
             Pattern.compile("Ldsim/algorithm/Node\\$(Always|Finally|Measure|Formula);");
 
     private final ImmutableMap<String, ClassNode> classes;
+    private final Constants constants;
     private final Set<Mistake> found = new LinkedHashSet<>();
 
     /// Prepares a search.
@@ -90,6 +78,7 @@ final class NodeMistakes {
     /// @param classes the classes of the file, by their internal names
     NodeMistakes(ImmutableMap<String, ClassNode> classes) {
         this.classes = classes;
+        this.constants = new Constants(classes);
     }
 
     ImmutableList<Mistake> find() {
@@ -168,7 +157,12 @@ final class NodeMistakes {
             if (!isInitializer) {
                 return Optional.of("all nodes and all runs share the static field '" + field.name
                         + "', so it must not change: remove 'static'");
-            } else if (!isConstant(field)) {
+            } else if (constants.isConstant(field)) {
+                return Optional.empty();
+            } else if ((type.access & Opcodes.ACC_ENUM) != 0 && field.desc.equals("L" + type.name + ";")) {
+                return Optional.of("all nodes and all runs share " + field.name
+                        + ", so the fields of an enum must not change: keep that state in a field of the node");
+            } else {
                 return Optional.of("all nodes and all runs would share the object in the static field '" + field.name
                         + "': remove 'static', or use a value that cannot change, such as List.of(...)");
             }
@@ -182,49 +176,5 @@ final class NodeMistakes {
         return method.visibleAnnotations != null
                 && method.visibleAnnotations.stream()
                         .anyMatch(each -> CHECK_OR_METRIC.matcher(each.desc).matches());
-    }
-
-    /// Whether an assignment stores a value that cannot change.
-    private boolean isConstant(FieldInsnNode assignment) {
-        Type type = Type.getType(assignment.desc);
-        if (isConstant(type, new HashSet<>())) {
-            return true;
-        }
-        AbstractInsnNode source = assignment.getPrevious();
-        while (source.getOpcode() < 0) {
-            source = source.getPrevious();
-        }
-        return switch (source) {
-            case MethodInsnNode call
-            when call.name.equals("<init>") -> isConstant(Type.getObjectType(call.owner), new HashSet<>());
-            case MethodInsnNode call
-            when CONSTANT_FACTORY.matcher(call.owner + "." + call.name).matches() -> true;
-            case InvokeDynamicInsnNode _ -> true; // a lambda, or joined strings
-            default -> source.getOpcode() == Opcodes.LDC;
-        };
-    }
-
-    /// Whether no object of a type can change. A class of the file needs final fields of such types.
-    private boolean isConstant(Type type, Set<Type> seen) {
-        if (type.getSort() < Type.ARRAY
-                || CONSTANT_TYPE.matcher(type.getInternalName()).matches()
-                || !seen.add(type)) {
-            return true;
-        }
-        ClassNode own = classes.get(type.getInternalName());
-        if (own == null) {
-            return false;
-        }
-        for (FieldNode field : own.fields) {
-            boolean isOfObject = (field.access & Opcodes.ACC_STATIC) == 0;
-            boolean isFinal = (field.access & Opcodes.ACC_FINAL) != 0;
-            if (isOfObject && !(isFinal && isConstant(Type.getType(field.desc), seen))) {
-                return false;
-            }
-        }
-        return (own.superName.startsWith("java/lang/") || isConstant(Type.getObjectType(own.superName), seen))
-                && classes.values().stream()
-                        .filter(other -> other.superName.equals(own.name) || other.interfaces.contains(own.name))
-                        .allMatch(subtype -> isConstant(Type.getObjectType(subtype.name), seen));
     }
 }

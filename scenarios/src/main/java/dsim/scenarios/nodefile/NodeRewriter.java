@@ -22,6 +22,7 @@ import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -72,22 +73,32 @@ final class NodeRewriter {
     }
 
     private static void guardLoops(MethodNode method) {
-        // A stream that calls a lambda may be endless, and a recursion may take years without a deep stack.
-        boolean needsGuardAtEntry = method.name.startsWith("lambda$")
-                || Stream.of(method.instructions.toArray()).anyMatch(MethodInsnNode.class::isInstance);
+        AbstractInsnNode[] code = method.instructions.toArray();
         Set<LabelNode> passed = new LinkedHashSet<>();
-        for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            boolean jumpsBack = instruction instanceof JumpInsnNode jump && passed.contains(jump.label);
+        for (AbstractInsnNode instruction : code) {
             if (instruction instanceof LabelNode label) {
                 passed.add(label);
-            } else if (jumpsBack || (needsGuardAtEntry && instruction.getOpcode() >= 0)) {
-                needsGuardAtEntry = false;
-                method.instructions.insertBefore(
-                        instruction,
-                        new MethodInsnNode(
-                                Opcodes.INVOKESTATIC, Type.getInternalName(LoopGuard.class), "round", "()V"));
+            } else if (instruction instanceof JumpInsnNode jump && passed.contains(jump.label)) {
+                method.instructions.insertBefore(jump, guard());
             }
         }
+        // A stream that calls a lambda may be endless, and a recursion may take years without a deep stack.
+        if (method.name.startsWith("lambda$") || Stream.of(code).anyMatch(MethodInsnNode.class::isInstance)) {
+            // The guard gets a label of its own, because stack frames may name the first instruction by its label.
+            LabelNode start = new LabelNode();
+            InsnList entry = new InsnList();
+            entry.add(start);
+            Stream.of(code)
+                    .filter(LineNumberNode.class::isInstance)
+                    .findFirst()
+                    .ifPresent(first -> entry.add(new LineNumberNode(((LineNumberNode) first).line, start)));
+            entry.add(guard());
+            method.instructions.insert(entry);
+        }
+    }
+
+    private static MethodInsnNode guard() {
+        return new MethodInsnNode(Opcodes.INVOKESTATIC, Type.getInternalName(LoopGuard.class), "round", "()V");
     }
 
     private static void orderCollections(InsnList code) {

@@ -84,6 +84,8 @@ class NodeTest {
             decide(isFirst() ? 1.0000001 : 1.0000002);    | 1
             decide("x".repeat(500) + isFirst());          | 1
             decide(isFirst() ? List.of("a, b") : List.of("a", "b")); | 1
+            decide(new HashSet<Integer>() {{ add(7); }}); | 0
+            decide(new HashSet<Integer>() {{ add(id()); }}); | 1
             decide(isFirst() ? List.of(1, 2) : List.of(2, 1)); | 1
             """)
     void hasExactlyOneLeaderAndOneDecision(String start, int exitCode) throws IOException {
@@ -129,7 +131,8 @@ class NodeTest {
 
     @Test
     void restoresACollectionThatBehavesAsBefore() throws IOException {
-        write(PING, """
+        write(PING + " enum Digit { A, B, C }", """
+                @Persistent Set<Digit> digits = EnumSet.noneOf(Digit.class);
                 @Persistent Set<Integer> sorted = new TreeSet<>();
                 @Persistent Set<Integer> inserted = new HashSet<>();
                 @Persistent Queue<Integer> heap = new PriorityQueue<>();
@@ -138,6 +141,7 @@ class NodeTest {
                 public void onStart() {
                     next -= 3;
                     sorted.add(next);
+                    digits.add(Digit.values()[next / 3]);
                     inserted.add(next);
                     heap.add(next);
                     least = heap.peek();
@@ -145,6 +149,7 @@ class NodeTest {
 
         JsonNode run = run(0, "--nodes", "1", "--crash", "n@1s+1s", "--crash", "n@3s+1s");
 
+        assertEquals(List.of("[A, B, C]"), field(run, "digits"));
         assertEquals(List.of("[0, 3, 6]"), field(run, "sorted"));
         assertEquals(List.of("[6, 3, 0]"), field(run, "inserted"));
         assertEquals(List.of("0"), field(run, "least"));
@@ -302,6 +307,7 @@ class NodeTest {
                 "public void onStart() { onStart(); }",
                 "long fib(int n) { return n < 2 ? n : fib(n - 1) + fib(n - 2); } long value = fib(90);",
                 "public void onStart() { throw new Error(); }",
+                "public void onStart() { context().setTimer(1, java.time.Duration.ZERO); }",
                 "boolean done; public void onStart() { while (!done) {} }",
                 "public void onStart() { do { try { id(); } catch (Throwable e) {} } while (true); }",
                 "public void onStart() { java.util.stream.IntStream.iterate(0, i -> i).sum(); }",
@@ -318,6 +324,15 @@ class NodeTest {
 
         assertTrue(
                 failedChecks(run(1, "--set", "expect=[{sometimes: divides}]")).contains("no-actor-throws"));
+    }
+
+    @Test
+    void isNotBlamedForTheLoopOfAnEarlierRun() throws IOException {
+        write(PING, "public void onStart() { while (id() > 0) {} }" + IGNORES_MESSAGES);
+        run(1);
+        write("enum Colour { RED } record Message(Colour colour) {}", IGNORES_MESSAGES);
+
+        assertEquals(List.of(), failedChecks(run(0)));
     }
 
     @Test
@@ -343,6 +358,8 @@ class NodeTest {
                 "static int count; public void onStart() { count++; }",
                 "static final List<Integer> LOG = new ArrayList<>();",
                 "static final int[] COUNTS = new int[8];",
+                "static final List<List<Integer>> SHARED = List.of(new ArrayList<>());",
+                "enum Counter { ONE; int count; } public void onStart() { Counter.ONE.count++; }",
                 "static class Box { final Set<Integer> ids = new HashSet<>(); } static final Box BOX = new Box();",
                 "static class Checks { @Finally boolean isNeverCalled() { return false; } }",
                 "Object value = new java.util.concurrent.ConcurrentHashMap<>();",
@@ -362,6 +379,16 @@ class NodeTest {
     }
 
     @Test
+    void mayBeginAMethodWithAConditionalArgumentOfAConstructor() throws IOException {
+        write("record Message(boolean isOfFirst) {}", """
+                Message mine() { return new Message(isFirst() ? true : id() < 0); }
+                java.util.function.Supplier<Message> other = () -> new Message(id() < 0);
+                public void onStart() { sendAll(mine()); sendAll(other.get()); }""" + IGNORES_MESSAGES);
+
+        assertEquals(2 * 8 * 7, metric(run(0), "messages.sent"));
+    }
+
+    @Test
     void mayHaveConstants() throws IOException {
         write(
                 PING + " enum Colour { RED, BLUE { int rank() { return 1; } }; int rank() { return 0; } }",
@@ -371,6 +398,12 @@ class NodeTest {
                 static final List<String> NAMES = List.of("a", "b");
                 static final Message EMPTY = new Message();
                 static final Colour FIRST = Colour.BLUE;
+                record Path(List<Integer> ids) {}
+                enum Label { RED("r"); private String text; Label(String text) { this.text = text; } }
+                static final Path NONE = new Path(List.of());
+                static final Optional<Path> ABSENT = Optional.empty();
+                static final List<Integer> MANY = List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+                static final List<Integer> DIGITS = java.util.stream.IntStream.range(0, 10).boxed().toList();
                 Random own = new Random(id());
                 Map<String, Integer> ofLibrary = com.google.common.collect.Maps.newHashMap();
                 int hash = EMPTY.hashCode();

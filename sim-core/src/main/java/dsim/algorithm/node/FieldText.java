@@ -126,9 +126,21 @@ final class FieldText {
                 String.valueOf(new BigDecimal(number, SHOWN_DIGITS).doubleValue());
             case Object _ when depth > (isWhole ? WHOLE_DEPTH : SHOWN_DEPTH) -> unknown("…", "that contains itself");
             case Object lambda when lambda.getClass().isHidden() -> unknown("function", "with a function");
-            case Object own when isUsers(own.getClass()) -> ofFields(own, depth + 1);
+            case Object own when isUsers(own.getClass()) -> ofOwn(own, depth);
             default -> ofLibrary(value, depth);
         };
+    }
+
+    /// The state of a subclass of a library's class is not in the user's fields, and its methods may be the user's.
+    private String ofOwn(Object own, int depth) {
+        Class<?> base = own.getClass();
+        while (isUsers(base)) {
+            base = base.getSuperclass();
+        }
+        if (base == Object.class || base == Record.class) {
+            return ofFields(own, depth + 1);
+        }
+        return isWhole ? ofLibrary(own, depth) : base.getSimpleName() + "[…]";
     }
 
     private String ofFields(Object owner, int depth) {

@@ -107,6 +107,7 @@ final class GuardedContext<M> implements NodeContext<M> {
 
     @Override
     public void setTimer(Object timer, Duration delay) {
+        checkState(group.type().handlesTimers(), "a timer needs the method 'public void onTimer(Object timer)'");
         LoopGuard.countEvent();
         host().setTimer(copy(timer, "timer"), delay);
     }

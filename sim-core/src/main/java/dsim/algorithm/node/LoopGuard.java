@@ -40,6 +40,11 @@ public final class LoopGuard {
         OF_THREAD.get().begin(Long.MAX_VALUE);
     }
 
+    /// Ends a handler or a check. Its count must not burden later code, such as the initializer of another run's enum.
+    static void end() {
+        OF_THREAD.get().begin(ROUNDS_MAX);
+    }
+
     private void begin(long limit) {
         rounds = 0;
         roundsMax = limit;

@@ -85,6 +85,8 @@ final class NodeActor<M> implements Actor<M, Object> {
             handler.run();
         } catch (RuntimeException | Error thrown) {
             Throwables.throwIfUnchecked(Failures.reportable(thrown));
+        } finally {
+            LoopGuard.end();
         }
         storePersistentFields();
         context.isHandling = false;

@@ -36,6 +36,7 @@ final class NodeClass {
     private final Constructor<?> constructor;
     private final ImmutableList<Field> shownFields;
     private final PersistentFields persistentFields;
+    private final boolean handlesTimers;
 
     NodeClass(String fileName, Class<?> type) {
         checkArgument(
@@ -58,6 +59,12 @@ final class NodeClass {
         this.shownFields =
                 FieldText.fieldsOf(type).stream().filter(FieldText::isShown).collect(ImmutableList.toImmutableList());
         this.persistentFields = new PersistentFields(type);
+        this.handlesTimers = declares(method -> method.getName().equals("onTimer")
+                && List.of(method.getParameterTypes()).equals(List.of(Object.class)));
+    }
+
+    boolean handlesTimers() {
+        return handlesTimers;
     }
 
     /// Refuses a method that looks like a handler, but that dsim would never call.
@@ -68,9 +75,7 @@ final class NodeClass {
                 "dsim would never call the start of %s: write exactly 'public void onStart()'",
                 type.getSimpleName());
         checkArgument(
-                !setsTimers
-                        || declares(method -> method.getName().equals("onTimer")
-                                && List.of(method.getParameterTypes()).equals(List.of(Object.class))),
+                !setsTimers || handlesTimers,
                 "%s sets a timer, so it needs exactly 'public void onTimer(Object timer)'",
                 type.getSimpleName());
     }

@@ -114,6 +114,8 @@ final class RunningNodes implements StateSink, Failing {
             return Optional.empty();
         } catch (IllegalAccessException e) {
             throw new AssertionError(e);
+        } finally {
+            LoopGuard.end();
         }
     }
 
