@@ -34,6 +34,11 @@ SETTLED = 10
 LATE_ROUNDS_MAX = 3
 """If the announcement overtakes an answer, a member may repeat its election after a timeout, but only a few times."""
 
+OPPOSITE_ORDER = (
+    "the programs send their elections only to lower members, so they seem to use the opposite order:"
+    " they let the fewest days win, but this assignment elects the most days"
+)
+
 Identity = tuple[int, ...]
 
 Unmet = Iterator[tuple[str, float, list[str]]]
@@ -123,6 +128,12 @@ def doubt_dialect(run: Any) -> None:
 
 def is_higher(one: str, other: str) -> bool:
     return RANKS.index(one) > RANKS.index(other)
+
+
+def has_opposite_order(run: Any) -> bool:
+    """Whether the programs hold elections, but ask only lower members. Then they let the fewest days win."""
+    asked = [m for m in run.messages if m.sender in run.nodes and m.receiver in RANKS and m.type.upper() in ELECTION]
+    return bool(asked) and all(is_higher(m.sender, m.receiver) for m in asked)
 
 
 def is_answered_at_once(phase: Phase, election: Any) -> bool:
@@ -269,6 +280,10 @@ def doubt_printed_leaders(run: Any, phase: Phase, ids: dict[str, Identity]) -> N
 
 def check(run: Any) -> None:
     ids = identities(run)
+    if has_opposite_order(run):
+        for duty in POINTS:
+            doubt(run, duty, OPPOSITE_ORDER)
+        return
     doubt_dialect(run)
     all_phases = list(phases(run))
     if any(map(feigns_failures, all_phases)):

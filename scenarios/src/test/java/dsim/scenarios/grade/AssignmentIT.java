@@ -82,6 +82,7 @@ class AssignmentIT {
                             "swapped",
                             ImmutableList.of(
                                     "(int(sys.argv[3]), int(sys.argv[4]))", "(int(sys.argv[4]), int(sys.argv[3]))"))
+                    .put("opposite", ImmutableList.of("> self.identity", "< self.identity"))
                     .put("verb", ImmutableList.of("I_AM_LEADER", "VICTORY"))
                     .put(
                             "data",
@@ -133,6 +134,7 @@ class AssignmentIT {
         feigning timid    | 5 | the programs seem to feign failures
         deaf              | 5 | p3 announces itself, but p2 then prints
         swapped           | 5 | the GCD refused p1
+        opposite          | 5 | only to lower members
         verb              | 5 | the programs send VICTORY, which no year of the course has
         data              | 5 | m1 cannot read the election
         """)
