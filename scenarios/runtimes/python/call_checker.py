@@ -2,7 +2,6 @@
 
 The bytes of the messages follow each other in `data`. It writes `answer` there: a JSON list with the whole check and
 then each duty, as Duty.java reads them. If the checker has a defect, it writes what has happened, and exits with 3.
-The file `inputs` lists what else the checker has read.
 """
 
 from __future__ import annotations
@@ -14,9 +13,8 @@ import random
 import runpy
 import sys
 import traceback
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager, suppress
-from importlib.util import source_from_cache
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from typing import Any, BinaryIO, NamedTuple, NoReturn
 
 TEXT_MAX = 2000
@@ -107,60 +105,6 @@ class _Cells(dict[str, str]):
 
     def get(self, name: str, default: Any = None) -> Any:
         return self[name] if name in self else default
-
-
-class _Inputs:
-    """Notes what a checker reads besides the run, so that dsim knows whether it may reuse the verdict."""
-
-    FILES = ("open", "os.listdir", "os.scandir", "sqlite3.connect")
-    OUTSIDE = ("subprocess.Popen", "os.system", "os.fork", "os.posix_spawn", "socket.__new__")
-    LIBRARY = os.path.join(os.path.dirname(os.__file__), "")
-
-    def __init__(self, of_run: Iterable[str]) -> None:
-        self.found: set[str] = set()
-        self._ignored = (self.LIBRARY, *(os.path.join(folder, "") for folder in of_run))
-        sys.addaudithook(self._on_event)
-        for name in ("stat", "access"):  # Python audits neither, nor the variables
-            setattr(os, name, _Watched(getattr(os, name), self._on_path))
-        variables: Any = type(os.environ)
-        for name in ("__getitem__", "__iter__"):
-            setattr(variables, name, self._of_variables(getattr(variables, name)))
-
-    def _on_event(self, event: str, arguments: tuple[Any, ...]) -> None:
-        if event in self.OUTSIDE:
-            self.found.add(event)
-        elif event in self.FILES:
-            is_search_for_module = event == "os.listdir" and "importlib" in sys._getframe(1).f_code.co_filename
-            if not is_search_for_module:
-                self._on_path(arguments[0] or ".")
-
-    def _on_path(self, given: Any) -> None:
-        if isinstance(given, (str, bytes, os.PathLike)):
-            path = os.path.abspath(os.fsdecode(given))
-            with suppress(ValueError):  # cached bytecode stands for its source, which Python then does not open
-                path = source_from_cache(path) if path.endswith(".pyc") else path
-            is_installed = "-packages" + os.sep in path
-            if not is_installed and not os.path.join(path, "").startswith(self._ignored):
-                self.found.add(path)
-
-    def _of_variables(self, method: Callable[..., Any]) -> Callable[..., Any]:
-        def watched(*arguments: Any) -> Any:
-            self.found.add("environment")
-            return method(*arguments)
-
-        return watched
-
-
-class _Watched:
-    """A function that reports its first argument. Like a built-in, it does not become a method in a class."""
-
-    def __init__(self, function: Callable[..., Any], on_path: Callable[[Any], None]) -> None:
-        self._function = function
-        self._on_path = on_path
-
-    def __call__(self, path: Any, *arguments: Any, **options: Any) -> Any:
-        self._on_path(path)
-        return self._function(path, *arguments, **options)
 
 
 class Run:
@@ -326,10 +270,7 @@ def main() -> None:
             run = Run(json.load(data), content)
     sys.path[0] = os.getcwd()
     random.seed(0)
-    inputs = _Inputs([directory, *(place["disk"] for place in run._places.values())])
     status, text = _call(sys.argv[1], run)
-    with open(os.path.join(directory, "inputs"), "w", encoding="utf-8") as listed:
-        json.dump(sorted(inputs.found - {os.path.abspath(sys.argv[1])}), listed)
     with open(os.path.join(directory, "answer"), "w", encoding="utf-8", errors="replace") as answer:
         answer.write(text)
     os._exit(status)

@@ -14,7 +14,7 @@ from collections.abc import Callable, Collection
 from os import _exit, close, fork, getpid, pipe, waitpid
 from typing import NoReturn
 
-from . import channel, clock, endpoints, entropy, locks, originals, scheduler, terminal, threads, timestamps
+from . import channel, clock, endpoints, entropy, locks, originals, reports, scheduler, terminal, threads, timestamps
 from .patching import replace
 
 PROCESSES_MAX = 100
@@ -155,8 +155,12 @@ def fork_process(*, kept: Collection[int] | None = None, prepare: Callable[[], N
     for endpoint in inherited.values():
         endpoint.references += 1
     channel.flush()
-    (from_parent, to_child), (from_child, to_parent) = pipe(), pipe()
-    if real_pid := fork():
+    try:
+        (from_parent, to_child), (from_child, to_parent) = pipe(), pipe()
+        real_pid = fork()
+    except OSError as error:
+        reports.shortage(reports.shortage_of_fork(error))
+    if real_pid:
         _children.append(Relative(real_pid, from_child, to_child))
         close(from_parent)
         close(to_parent)

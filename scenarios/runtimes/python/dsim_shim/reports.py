@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import errno
 import linecache
 import os
 import re
+import resource
 import sys
 import traceback
 from collections.abc import Callable
@@ -22,6 +24,8 @@ _SHIM = os.path.dirname(__file__) + os.sep
 _LIBRARY = os.path.dirname(os.__file__) + os.sep
 _SYSTEM = ("/etc/", "/usr/share/", "/usr/lib/", "/usr/local/share/", os.path.expanduser("~/.cache/matplotlib/"))
 _MEMORY_ADDRESS = re.compile(r"(?<= at 0x)[0-9a-f]{9,}")
+_MEMORY_LIMITS = {kind: resource.getrlimit(kind) for kind in (resource.RLIMIT_AS, resource.RLIMIT_DATA)}
+"""The limits of the real machine. A program may set lower ones for itself."""
 
 folder = ""
 """The working directory at the start."""
@@ -105,6 +109,20 @@ def unsupported(call: str, where: str = "") -> NoReturn:
     channel.send_last("unsupported", portable(call), portable(where or here()))
 
 
+def shortage(kind: str) -> NoReturn:
+    """Ends the run, because the real machine lacks something. `kind` is a constant of Shortage.java."""
+    channel.send_last("shortage", kind)
+
+
+def shortage_of_fork(error: OSError) -> str:
+    return {errno.EAGAIN: "THREADS", errno.ENOMEM: "MEMORY"}.get(error.errno or 0, "OPEN_FILES")
+
+
+def _lacks_memory(error: BaseException) -> bool:
+    is_of_memory = isinstance(error, MemoryError) or (isinstance(error, OSError) and error.errno == errno.ENOMEM)
+    return is_of_memory and all(resource.getrlimit(kind) == limit for kind, limit in _MEMORY_LIMITS.items())
+
+
 def refusal(call: str) -> Callable[..., NoReturn]:
     """A function to put in the place of an unsupported one."""
     return lambda *_args, **_options: unsupported(call)
@@ -129,6 +147,8 @@ def end_if_refused(error: BaseException) -> None:
 def exception(error: BaseException) -> None:
     """Reports an exception that the program has not caught."""
     end_if_refused(error)
+    if _lacks_memory(error):
+        shortage("MEMORY")
     frames = [(frame.f_code.co_filename, line) for frame, line in traceback.walk_tb(error.__traceback__)]
     if isinstance(error, SyntaxError) and error.filename and error.lineno:
         frames.append((error.filename, error.lineno))

@@ -85,11 +85,16 @@ def _serve(directory: str, children: set[int]) -> None:
     print("ready", flush=True)
     while 0 not in real_select([0, listener], [], [])[0]:
         descriptor, _ = listener._accept()
-        if child := os.fork():
-            children.add(child)
+        try:
+            child = os.fork()
+        except OSError as error:  # the nodes of other runs go on
+            with contextlib.suppress(OSError):
+                os.write(descriptor, f"shortage {reports.shortage_of_fork(error)}\n".encode())
         else:
-            listener.close()
-            _become_node(node, descriptor)
+            if not child:
+                listener.close()
+                _become_node(node, descriptor)
+            children.add(child)
         os.close(descriptor)
         while children and (ended := os.waitpid(-1, os.WNOHANG)[0]):
             children.remove(ended)

@@ -19,6 +19,7 @@ import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.seeds.Judgement;
+import dsim.scenarios.run.seeds.PinnedFiles;
 import dsim.scenarios.run.seeds.PlannedFaultsOnly;
 import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.yaml.CodeUse;
@@ -103,7 +104,11 @@ record TestScenario(
                 .plannedFaults(plannedFaults())
                 .explain();
         return Judgement.of(
-                scenario.withSeed(seed), drawn, plan, alone -> new SimulatedRun(alone, interruption).evaluate());
+                scenario.withSeed(seed),
+                PinnedFiles.NONE,
+                drawn,
+                plan,
+                alone -> new SimulatedRun(alone, interruption).evaluate());
     }
 
     /// This scenario without its random faults.

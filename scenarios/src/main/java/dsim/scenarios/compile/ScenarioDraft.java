@@ -162,6 +162,16 @@ public final class ScenarioDraft {
         return edited(copy -> ProgramPaths.map(copy, replacement));
     }
 
+    /// This draft with a further step of compiling. Its text stays as it is, and edited drafts take the step too.
+    public ScenarioDraft thenCompiledBy(UnaryOperator<Scenario> step) {
+        return new ScenarioDraft(tree, keys, compiler.andThen(scenario -> scenario.map(step)));
+    }
+
+    /// The values of `--set` that turn another draft into this one.
+    public ImmutableList<String> settingsFrom(ScenarioDraft other) {
+        return TreeDifference.settings(other.tree, tree);
+    }
+
     /// Edits a copy of the whole scenario.
     public ScenarioDraft edited(UnaryOperator<Tree.Mapping> edit) {
         return new ScenarioDraft(edit.apply(tree.copy()), keys, compiler);

@@ -293,12 +293,14 @@ public record GradeReport(
         return data;
     }
 
-    /// The report of a student.
+    /// The report of a student. The seeds may be secret, so it names only those that have not passed.
     ///
     /// @param failure the sections about the failing scenario, if there is one
     public Document ofStudent(Mark mark, List<Section> failure) {
         List<Section> sections = new ArrayList<>();
-        String observed = mark.finding().observed();
+        String observed = mark.result() == Mark.Result.PASSED
+                ? mark.firstExit().orElse("")
+                : mark.finding().observed();
         Score score = Score.of(mark, duties);
         if (!duties.isEmpty()) {
             sections.add(Duty.table(score.duties()));
@@ -317,7 +319,7 @@ public record GradeReport(
                         (duties.isEmpty() ? "" : score + "; ")
                                 + switch (mark.result()) {
                                     case PASSED ->
-                                        "all checks passed with seeds " + SeedList.range(seeds.getFirst(), seeds.size())
+                                        "all checks passed with " + Numbers.counted(seeds.size(), "seed")
                                                 + (why.isEmpty() ? "" : ", but a program " + why);
                                     case OPEN, FAILED -> why;
                                 },

@@ -15,14 +15,15 @@ import dsim.scenarios.hunt.Evidence;
 import dsim.scenarios.hunt.shrink.ListMinimizer;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.DisturbedException;
 import dsim.scenarios.program.Duty;
-import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.run.judge.Ending;
 import dsim.scenarios.run.seeds.Judgement;
+import dsim.scenarios.run.seeds.PinnedFiles;
 import dsim.scenarios.run.seeds.PlannedFaultsOnly;
 import dsim.scenarios.run.seeds.RunSummary;
 import dsim.scenarios.storage.Journal;
@@ -80,7 +81,7 @@ public final class Grading {
         return reused;
     }
 
-    /// The mark of a student; empty if a run was stopped. If any run stalls, the student gets no result.
+    /// The mark of a student; empty if a run was stopped. If any run is disturbed, the student gets no result.
     public Optional<Mark> mark(Submission submission, ImmutableSet<Variation> variations) {
         try {
             Mark mark = hunt(submission, variations, plan.seeds());
@@ -91,7 +92,7 @@ public final class Grading {
                 }
             }
             return Optional.of(explained(mark));
-        } catch (StalledException e) {
+        } catch (DisturbedException e) {
             return Optional.of(Mark.of(submission, variations, List.of(), Optional.of(e)));
         } catch (RunStoppedException _) {
             return Optional.empty();
@@ -159,7 +160,7 @@ public final class Grading {
     /// The mark of the teacher's solution, without the variations that keep it from passing; empty if a run was
     /// stopped. If it does not pass, no variation is the cause.
     ///
-    /// @throws StalledException if a run stalls, since the variations for the whole class depend on this mark
+    /// @throws DisturbedException if a run is disturbed, since the variations for the whole class depend on this mark
     public Optional<Mark> markReference(Submission reference, ImmutableSet<Variation> variations) {
         try {
             Mark mark = hunt(reference, variations, plan.seeds());
@@ -206,7 +207,7 @@ public final class Grading {
             if (submission.lack().isEmpty()) {
                 hunt(submission, variations, seeds, runs);
             }
-        } catch (StalledException e) {
+        } catch (DisturbedException e) {
             throw e; // the callers compare marks, and would blame a variation for it
         } catch (ProgramException e) {
             obstacle = Optional.of(e);
@@ -219,7 +220,8 @@ public final class Grading {
             Submission submission, ImmutableSet<Variation> variations, List<Seed> seeds, List<GradedRun> runs) {
         ScenarioDraft draft = submission.varied(variations);
         Scenario scenario = Submission.compiled(draft);
-        String key = Journal.keyOf(scenario, draft.text() + plan.isAimed() + submission.teachers());
+        PinnedFiles files = PinnedFiles.of(scenario);
+        String key = journal.keyOf(scenario, draft.text() + plan.isAimed() + submission.teachers());
         Stopwatch watch = Stopwatch.createStarted(clock);
         boolean isSlow = false;
         for (Seed seed : seeds) {
@@ -228,11 +230,22 @@ public final class Grading {
                 remarks.accept(submission.folder() + " has taken "
                         + watch.elapsed().toSeconds() + " s for " + runs.size() + " of " + seeds.size() + " seeds");
             }
-            GradedRun run = find(key, seed).orElseGet(() -> keep(key, run(scenario.withSeed(seed), submission)));
+            GradedRun run = find(key, seed).orElseGet(() -> keep(key, run(scenario.withSeed(seed), files, submission)));
             runs.add(run);
             if (run.isLast()) {
                 return;
             }
+        }
+    }
+
+    /// Whether the machine can make the first run of a mark once more.
+    boolean canRepeat(Mark mark) {
+        try {
+            Scenario scenario = Submission.compiled(mark.submission().varied(mark.variations()));
+            run(scenario.withSeed(plan.seeds().getFirst()), PinnedFiles.NONE, mark.submission());
+            return true;
+        } catch (ProgramException | RunStoppedException _) {
+            return false;
         }
     }
 
@@ -241,7 +254,7 @@ public final class Grading {
         return plan.isAimed() ? AimedFaults.of(scenario, events, new TimeLimit(plan.runLimit())) : scenario;
     }
 
-    private GradedRun run(Scenario scenario, Submission submission) {
+    private GradedRun run(Scenario scenario, PinnedFiles files, Submission submission) {
         ImmutableSet<Address> teachers = scenario.nodes(
                         group -> submission.teachers().contains(group.name()))
                 .collect(ImmutableSet.toImmutableSet());
@@ -254,6 +267,7 @@ public final class Grading {
         boolean isEndless = drawn.ending() == Ending.EVENT_LIMIT || drawn.ending() == Ending.OTHER_LIMIT;
         Judgement judgement = Judgement.ofEachCheck(
                         scenario,
+                        files,
                         drawn,
                         isEndless ? PlannedFaultsOnly.NONE : submission.plan(),
                         alone -> evaluate(alone, planned, ofPlan))

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSetMultimap;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.hunt.Evidence;
+import dsim.scenarios.program.DisturbedException;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.Variation;
@@ -145,6 +146,16 @@ public record Mark(
                 .or(() -> varied.map(each -> new Finding(Kind.VARIED, each.finding.run, each.finding.observed)))
                 .or(() -> first(Kind.PASSED, Mark::exit))
                 .orElse(new Finding(Kind.PASSED, 0, ""));
+    }
+
+    /// Whether the machine or an edit has kept the student from a result.
+    public boolean isDisturbed() {
+        return obstacle.filter(DisturbedException.class::isInstance).isPresent();
+    }
+
+    /// How a program has first ended with an error, without the seed.
+    Optional<String> firstExit() {
+        return runs.stream().flatMap(run -> exit(run).stream()).findFirst();
     }
 
     /// A remark on this mark, followed by the allowed exception of the run that has kept it from passing.

@@ -1,6 +1,7 @@
 package dsim.scenarios.grade;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableSet;
 import dsim.scenarios.yaml.ResourceLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +24,7 @@ public final class StudentFiles implements ResourceLoader {
     private final Path directory;
     private final String folder;
     private final Set<String> missing = new LinkedHashSet<>();
+    private final Set<String> ofTeacher = new LinkedHashSet<>();
 
     /// Creates a loader.
     ///
@@ -44,7 +46,11 @@ public final class StudentFiles implements ResourceLoader {
     @Override
     public byte[] read(String name) throws IOException {
         try {
-            return files.read(name);
+            byte[] content = files.read(name);
+            if (!isStudents(name)) {
+                ofTeacher.add(name);
+            }
+            return content;
         } catch (IOException e) {
             if (!isStudents(name) || name.matches(".*\\.ya?ml")) {
                 throw e;
@@ -67,6 +73,11 @@ public final class StudentFiles implements ResourceLoader {
     @Override
     public boolean allowsPrograms() {
         return true;
+    }
+
+    /// The files outside the student's folder that have been read.
+    public ImmutableSet<String> ofTeacher() {
+        return ImmutableSet.copyOf(ofTeacher);
     }
 
     /// The files that the scenario needs and the folder lacks, and the programs that the folder contains instead.

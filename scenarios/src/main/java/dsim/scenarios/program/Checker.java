@@ -30,10 +30,6 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
     public static final String DOC =
             "the function check(run) of a Python file returns; the path is relative to the scenario file";
 
-    /// The metric of a run whose checker has read something that the record has no hash of, such as a file with a
-    /// computed name, a directory or an environment variable. Such a run is never reused.
-    public static final String UNHASHED = "checker.unhashed";
-
     /// A line that a program has printed or logged.
     public record Line(long atNanos, String node, String text) {}
 

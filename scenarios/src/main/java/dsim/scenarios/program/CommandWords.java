@@ -41,15 +41,9 @@ final class CommandWords {
         return words;
     }
 
-    /// The line from the first word on that is not `NAME=VALUE`.
-    static String withoutVariables(String line) {
-        String rest = line.stripLeading();
-        StringBuilder word = new StringBuilder();
-        int at = 0;
-        while (at < rest.length() && !Character.isWhitespace(rest.charAt(at))) {
-            at = append(rest, at, word);
-        }
-        return VARIABLE.matcher(word).matches() ? withoutVariables(rest.substring(at)) : rest;
+    /// Writes a word so that [#split] reads it as one.
+    static String quoted(String word) {
+        return word.matches("[^\\s'\"]+") ? word : '"' + word.replace("\"", "\"'\"'\"") + '"';
     }
 
     /// Appends a character or a quoted text, and returns the position behind it.

@@ -118,6 +118,13 @@ public record JavaCommand(
         return word.endsWith(".java") ? Kind.SOURCE : Kind.CLASS;
     }
 
+    /// The command line with nothing but the class path, and the name of the file or class.
+    public String fileNames() {
+        boolean hasUsualPath = classPath.isEmpty() || (kind == Kind.CLASS && classPath.equals(List.of(".")));
+        String path = hasUsualPath ? "" : "-cp " + CommandWords.quoted(String.join(":", classPath)) + " ";
+        return path + (kind == Kind.JAR ? "-jar " : "") + CommandWords.quoted(main);
+    }
+
     /// The release of Java that `--source` names.
     public Optional<Integer> release() {
         return releaseIn(options);

@@ -104,8 +104,9 @@ public interface Programs extends AutoCloseable {
     /// @throws dsim.sim.socket.ProgramException if the checker itself fails
     Checker.Result check(Checker<?> checker, List<Checker.Line> lines, FaultReport faults);
 
-    /// Whether the verdict of a [checker][#check] may depend on more than the hashed files and the run.
-    boolean hasCheckerReadUnhashed();
+    /// Throws a [DisturbedException] if the real machine has had a [Shortage] during the run. Call it after the
+    /// processes have ended.
+    void requireNoShortage();
 
     /// Called after the run.
     Findings findings();

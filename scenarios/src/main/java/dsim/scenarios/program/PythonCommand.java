@@ -32,4 +32,9 @@ public record PythonCommand(
         String file = module.isEmpty() ? first : module.replace('.', '/') + ".py";
         return new PythonCommand(environment, file, module, ImmutableList.copyOf(words));
     }
+
+    /// The command line with nothing but the name of the file or module.
+    public String fileNames() {
+        return module.isEmpty() ? CommandWords.quoted(file) : "-m " + module;
+    }
 }

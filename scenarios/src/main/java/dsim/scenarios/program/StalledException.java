@@ -1,11 +1,9 @@
 package dsim.scenarios.program;
 
-import dsim.sim.socket.ProgramException;
 import java.time.Duration;
 
-/// A process has neither answered nor computed for a long time. The machine may be the cause, so this must never become
-/// a verdict.
-public final class StalledException extends ProgramException {
+/// A process has neither answered nor computed for a long time. The machine may be the cause.
+public final class StalledException extends DisturbedException {
 
     private static final long serialVersionUID = 1L;
 

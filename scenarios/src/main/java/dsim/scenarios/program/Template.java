@@ -31,10 +31,9 @@ public record Template(String text) {
         });
     }
 
-    /// This command line without the environment variables at its beginning.
-    public String withoutVariables() {
-        return CommandWords.withoutVariables(
-                PLACEHOLDER.matcher(text).replaceAll(found -> found.group().replace(" ", "")));
+    /// The same text in which each placeholder is one word.
+    public String withoutBlanksInPlaceholders() {
+        return PLACEHOLDER.matcher(text).replaceAll(found -> found.group().replace(" ", ""));
     }
 
     /// The text for a node, where no ports are known.

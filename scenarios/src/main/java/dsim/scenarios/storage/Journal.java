@@ -8,9 +8,7 @@ import dsim.random.Seed;
 import dsim.reports.print.JsonPrinter;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.process.ProgramVersion;
-import dsim.scenarios.program.process.RunState;
 import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.run.seeds.RunSummary;
 import dsim.scenarios.run.seeds.SeedList;
@@ -31,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,6 +43,9 @@ import java.util.stream.Stream;
 /// The key of a run is its seed and a hash of the resolved scenario and its programs. Runs of an edited scenario are
 /// therefore not reused. The first line identifies the build of the program; another build leaves the file as it is.
 /// Journals of one build can be concatenated.
+///
+/// A program also depends on what no hash covers, such as the installed packages. So runs of programs serve only to
+/// continue an interrupted command: their keys name that command, and [#finish] withdraws them.
 public final class Journal implements Closeable {
 
     private static final int CHUNK_BYTES = 1 << 16;
@@ -57,7 +59,13 @@ public final class Journal implements Closeable {
     /// The latest line of each run, by the key of the run. The lines themselves stay on the disk.
     private final Map<String, Span> lines = new HashMap<>();
 
-    private Journal(FileChannel file, FileLock lock) {
+    /// The hash of the command that has opened the journal.
+    private final String command;
+
+    private volatile boolean hasPrograms;
+
+    private Journal(FileChannel file, FileLock lock, List<String> arguments) {
+        this.command = hash(String.join("\0", arguments));
         this.file = file;
         this.lock = lock;
     }
@@ -85,11 +93,12 @@ public final class Journal implements Closeable {
     /// Opens a journal, or creates it.
     ///
     /// @param build this program
+    /// @param arguments the words of the command that choose its runs
     /// @param anew whether to discard existing runs of this build
     /// @throws ForeignException if the file has other content
     /// @throws BusyException if the journal is already open, in this process or another
     /// @throws IOException if it cannot be read or written
-    public static Journal open(Path path, Build build, boolean anew) throws IOException {
+    public static Journal open(Path path, Build build, List<String> arguments, boolean anew) throws IOException {
         Path folder = path.toAbsolutePath().getParent();
         if (folder != null) {
             Files.createDirectories(folder);
@@ -106,7 +115,7 @@ public final class Journal implements Closeable {
             if (lock == null) {
                 throw new BusyException(path);
             }
-            Journal journal = new Journal(file, lock);
+            Journal journal = new Journal(file, lock, arguments);
             journal.begin(build, anew);
             return journal;
         } catch (OverlappingFileLockException _) {
@@ -205,6 +214,8 @@ public final class Journal implements Closeable {
     private void note(String line, Span span) {
         if (StoredJournal.isRun(line)) {
             StoredJournal.keyIn(line).ifPresent(key -> lines.put(key, span));
+        } else if (line.strip().equals(StoredJournal.end(command).strip())) {
+            lines.keySet().removeIf(key -> key.endsWith(" " + command));
         }
     }
 
@@ -231,18 +242,13 @@ public final class Journal implements Closeable {
                         .sum();
     }
 
-    /// The summary of a run; empty if the journal does not hold it, or if it depends on files that the key does not
-    /// cover.
+    /// The summary of a run; empty if the journal does not hold it.
     ///
     /// @param point the [key][#keyOf] of the point
     public Optional<RunSummary> find(String point, Seed seed) {
         Optional<Map<?, ?>> stored = read(point, seed);
         try {
-            return stored.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(RunSummary.parse(stored.get()))
-                            .filter(run -> !run.metrics().containsKey(RunState.UNHASHED)
-                                    && !run.metrics().containsKey(Checker.UNHASHED));
+            return stored.isEmpty() ? Optional.empty() : Optional.of(RunSummary.parse(stored.get()));
         } catch (BrokenRecordException _) {
             return Optional.empty(); // it will be run again
         }
@@ -273,16 +279,29 @@ public final class Journal implements Closeable {
         return seed + " " + point;
     }
 
-    /// The key of a scenario with this text: a hash of everything that determines the results of its runs, except the
-    /// seed.
-    public static String keyOf(Scenario scenario, String definition) {
-        String programs = ProgramVersion.of(scenario)
-                .map(version -> JsonPrinter.line(version.json()))
-                .orElse("");
+    /// The key of a scenario with this text: a hash of the text and of the programs' files. Thread safe.
+    public String keyOf(Scenario scenario, String definition) {
+        String text = scenario.stop() + "\n" + definition;
+        Optional<ProgramVersion> programs = ProgramVersion.of(scenario);
+        if (programs.isEmpty()) {
+            return hash(text);
+        }
+        hasPrograms = true;
+        return hash(text + JsonPrinter.line(programs.get().json())) + " " + command;
+    }
+
+    private static String hash(String text) {
         return Hashing.sha256()
-                .hashString(scenario.stop() + "\n" + definition + programs, StandardCharsets.UTF_8)
+                .hashString(text, StandardCharsets.UTF_8)
                 .toString()
                 .substring(0, 32);
+    }
+
+    /// Notes that the command has finished, so that no later command reuses its runs of programs.
+    public void finish() throws IOException {
+        if (hasPrograms) {
+            append(StoredJournal.end(command));
+        }
     }
 
     private Span append(String text) throws IOException {

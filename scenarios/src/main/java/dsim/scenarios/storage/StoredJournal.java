@@ -22,6 +22,7 @@ import java.util.zip.CRC32;
 public final class StoredJournal {
 
     private static final String FORMAT = "format";
+    private static final String FINISHED = "finished";
     private static final int SUM_DIGITS = 8;
 
     /// The key of a run is the first member of its object, and contains no character that JSON escapes.
@@ -74,9 +75,14 @@ public final class StoredJournal {
                 .map(Optional::orElseThrow);
     }
 
-    /// Concatenated journals repeat the first line, which is no run.
+    /// The line that says that a command with programs has finished.
+    static String end(String command) {
+        return line(ImmutableMap.of(FINISHED, command));
+    }
+
+    /// Concatenated journals repeat the first line. Neither that line nor the [#end] of a command is a run.
     static boolean isRun(String line) {
-        return isIntact(line) && !begins(line);
+        return isIntact(line) && !begins(line) && !line.startsWith(" {\"" + FINISHED + "\"", SUM_DIGITS);
     }
 
     /// The object of a line; empty if the line contains no valid JSON.

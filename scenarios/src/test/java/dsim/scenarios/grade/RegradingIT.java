@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.PythonLab;
-import dsim.scenarios.testkit.Shell;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -62,49 +61,67 @@ class RegradingIT {
         assertThat(lab.directory().resolve("m-kim.yaml")).doesNotExist();
     }
 
+    /// No hash covers a package, because the program computes the name of its folder.
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        run.lines[0].text == '42' and not run.files('p')         | true
-        run.lines[0].text in open('answer.txt').read()           | true
-        __import__('decimal') and __import__('helper')           | true
-        run.lines[0].text in open(run.nodes[0] + '.txt').read()  | false
-        os.environ.get('ANSWER', '42') == '42'                   | false
-        """)
-    void reusesARunOnlyIfAllInputsHaveAHash(String condition, boolean isReused) throws IOException {
-        judge(condition);
-        lab.write("helper.py", "pass");
-        lab.write("answer.txt", "42");
-        lab.write("p.txt", "42");
-        lab.dsim(GRADE).assertSays(0);
+    @ValueSource(strings = {GRADE, GRADE + " --reference kim", "sweep s.yaml --seeds 1 --set nodes.p.folder=kim"})
+    void followsAnInstalledPackage(String command) throws IOException {
+        judge("run.lines and run.lines[0].text == '42'");
+        lab.write(
+                "kim/a.py",
+                "sys.path.append(os.path.expanduser('" + lab.directory() + "/site-' + 'packages'))\n" + "import paint");
+        assertThat(lab.dsim(command).exitCode()).isNotZero();
 
-        Shell.Said again = lab.dsim(GRADE);
+        lab.write("site-packages/paint.py", "print(42)");
+        lab.dsim(command).assertSays(0);
 
-        again.assertSays(0);
-        assertThat(again.err().contains("reused")).isEqualTo(isReused);
+        lab.write("site-packages/paint.py", "print(41)");
+        assertThat(lab.dsim(command).exitCode()).isNotZero();
     }
 
-    /// Python opens only the cached bytecode of a module that has been imported before.
-    @ParameterizedTest
-    @CsvSource({"answers.py, true", "p/answers.py, false"})
-    void followsAModuleWithCachedBytecode(String module, boolean isReused) throws IOException, InterruptedException {
+    /// The checker hands in again for the student, while the first seed is judged.
+    private void changeTheProgramDuringTheFirstRun() throws IOException {
         lab.write("judge.py", """
-            import sys
             def check(run):
-                sys.path.append(run.nodes[0])
-                import answers
-                assert run.lines[0].text == answers.ANSWER, 'wrong'
+                path = run.cells['program']
+                if '41' not in open(path).read():
+                    open(path, 'w').write('print(41)')
+                assert run.lines[0].text == '42', 'wrong'
             """);
-        lab.write(module, "ANSWER = 'unknown'");
-        Process compiler = new ProcessBuilder("python3", "-m", "py_compile", module)
-                .directory(lab.directory().toFile())
-                .start();
-        assertThat(compiler.waitFor()).isZero();
+        lab.write("s.yaml", read("s.yaml").replace("judge.py", "judge.py, cells: {program: kim/a.py}"));
+    }
+
+    @Test
+    void marksTheFileThatIsThereAtTheEnd() throws IOException {
+        changeTheProgramDuringTheFirstRun();
+
         lab.dsim(GRADE).assertSays(1);
-        assertThat(lab.dsim(GRADE).err().contains("reused")).isEqualTo(isReused);
+    }
 
-        lab.write(module, "ANSWER = '42'");
+    @ParameterizedTest
+    @ValueSource(strings = {"sweep", "hunt"})
+    void takesNoResultFromAChangedFile(String command) throws IOException {
+        changeTheProgramDuringTheFirstRun();
 
-        lab.dsim(GRADE).assertSays(0);
+        lab.dsim(command + " s.yaml --seeds 2 --jobs 1 --set nodes.p.folder=kim")
+                .assertSays(2, "a.py");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--csv, csv", "--html, html"})
+    void keepsACopyOfMarksWhoseStudentsItDrops(String option, String ending) throws IOException {
+        judge("run.lines[0].text == '42'");
+        lab.write("lee/a.py", "print(42)");
+        String options = " --seeds 1 --no-variations " + option + " m." + ending;
+        lab.dsim("grade s.yaml kim" + options).assertSays(0);
+        lab.dsim("grade s.yaml kim lee" + options).assertSays(0);
+        assertThat(lab.directory().resolve("m-old1." + ending)).doesNotExist();
+        String ofClass = read("m." + ending);
+
+        lab.dsim("grade s.yaml lee" + options).assertSays(0, "m-old1." + ending);
+
+        assertThat(read("m-old1." + ending)).isEqualTo(ofClass);
+        assertThat(new Marks(lab.directory().resolve("m-old1.csv")).columns("result"))
+                .containsOnlyKeys("kim", "lee");
     }
 
     @ParameterizedTest

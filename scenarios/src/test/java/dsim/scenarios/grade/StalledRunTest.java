@@ -58,7 +58,7 @@ class StalledRunTest {
                 ImmutableMap.of(),
                 Optional.empty());
         Grading.Plan plan = new Grading.Plan(ImmutableList.of(Seed.of(1)), false, Duration.ofHours(1));
-        try (Journal journal = Journal.open(directory.resolve("runs"), new Build("1", "1"), true)) {
+        try (Journal journal = Journal.open(directory.resolve("runs"), new Build("1", "1"), ImmutableList.of(), true)) {
             Grading grading = new Grading(plan, journal, Ticker.systemTicker(), this::stallOnce, _ -> {});
 
             assertThrows(StalledException.class, () -> grading.markReference(work, VARIATIONS));

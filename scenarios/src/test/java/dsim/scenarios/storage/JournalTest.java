@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.random.Seed;
-import dsim.scenarios.program.Checker;
-import dsim.scenarios.program.process.RunState;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.JournalReport;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.run.seeds.RunSummary;
+import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +44,7 @@ class JournalTest {
     }
 
     private void store(int... seeds) throws Exception {
-        try (Journal journal = Journal.open(file(), BUILD, false)) {
+        try (Journal journal = Journal.open(file(), BUILD, List.of(), false)) {
             for (int seed : seeds) {
                 journal.keep(POINT, run(seed), ImmutableMap.of("run", "detail " + seed));
             }
@@ -50,7 +52,7 @@ class JournalTest {
     }
 
     private List<Integer> storedSeeds() throws Exception {
-        try (Journal journal = Journal.open(file(), BUILD, false)) {
+        try (Journal journal = Journal.open(file(), BUILD, List.of(), false)) {
             return IntStream.rangeClosed(1, 9)
                     .filter(seed -> journal.find(POINT, Seed.of(seed)).isPresent())
                     .boxed()
@@ -63,23 +65,48 @@ class JournalTest {
         store(1, 2);
         store(3);
 
-        try (Journal journal = Journal.open(file(), BUILD, false)) {
+        try (Journal journal = Journal.open(file(), BUILD, List.of(), false)) {
             assertEquals(Optional.of(ImmutableMap.of("run", "detail 2")), journal.details(POINT, Seed.of(2)));
             assertEquals(Optional.of(run(2)), journal.find(POINT, Seed.of(2)));
             assertEquals(Optional.empty(), journal.find("other", Seed.of(2)));
         }
     }
 
-    @Test
-    void offersNoRunThatDependsOnFilesWhichItsKeyDoesNotCover() throws Exception {
-        List<String> metrics = List.of("messages.sent", RunState.UNHASHED, Checker.UNHASHED);
-        try (Journal journal = Journal.open(file(), BUILD, false)) {
-            for (int seed = 1; seed <= metrics.size(); seed++) {
-                journal.keep(POINT, run(seed, metrics.get(seed - 1)), ImmutableMap.of());
+    /// Stores a run of a program, and returns whether the journal had it already.
+    private boolean reuses(String command, String program, boolean finishes) throws Exception {
+        Files.writeString(directory.resolve("a.py"), program);
+        Scenario scenario = Resolver.forReading(Shell.in(directory).console())
+                .scenario("s.yaml", "{stop: {at: 1s}, nodes: {p: {python: a.py}}}")
+                .unchanged()
+                .read()
+                .orThrow();
+        try (Journal journal = Journal.open(file(), BUILD, List.of(command), false)) {
+            String key = journal.keyOf(scenario, "text");
+            boolean isKept = journal.find(key, Seed.of(1)).isPresent();
+            journal.keep(key, run(1), ImmutableMap.of());
+            if (finishes) {
+                journal.finish();
             }
+            return isKept;
         }
+    }
 
+    @Test
+    void offersRunsOfProgramsOnlyToContinueTheirCommand() throws Exception {
+        PythonLab.assumePython();
+        store(1);
+
+        assertEquals(
+                List.of(false, false, false, true, false),
+                List.of(
+                        reuses("interrupted", "pass", false),
+                        reuses("other", "pass", true),
+                        reuses("interrupted", "edited = 1", false),
+                        reuses("interrupted", "pass", true),
+                        reuses("interrupted", "pass", true)));
         assertEquals(List.of(1), storedSeeds());
+        assertEquals(
+                6, JournalReport.of(file(), BUILD).data().orElseThrow().rows().size());
     }
 
     @Test
@@ -102,7 +129,7 @@ class JournalTest {
     @Test
     void findsRunsThatCrossTheEndsOfItsChunks() throws Exception {
         String detail = "α".repeat(50_000);
-        try (Journal journal = Journal.open(file(), BUILD, false)) {
+        try (Journal journal = Journal.open(file(), BUILD, List.of(), false)) {
             for (int seed = 1; seed <= 3; seed++) {
                 journal.keep(POINT, run(seed), ImmutableMap.of("long", detail));
                 assertEquals(Optional.of(run(1)), journal.find(POINT, Seed.of(1)));

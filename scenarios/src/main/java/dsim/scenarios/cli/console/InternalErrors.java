@@ -1,6 +1,7 @@
 package dsim.scenarios.cli.console;
 
 import com.google.common.base.Throwables;
+import dsim.scenarios.program.Shortage;
 import dsim.scenarios.registry.UsersCode;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +19,15 @@ public final class InternalErrors {
     public static int report(Console console, Throwable thrown) {
         console.out().flush();
         List<Throwable> causes = Throwables.getCausalChain(thrown).reversed();
-        if (causes.getFirst() instanceof OutOfMemoryError) {
-            console.report("out of memory"
-                    + usersLine(console, causes.getFirst())
-                            .map(line -> " at " + line)
-                            .orElse("") + ": Java's limit is "
-                    + (Runtime.getRuntime().maxMemory() >> 20)
-                    + " MiB. Raise it, as with DSIM_JAVA_OPTS=-Xmx8g, or choose a smaller run");
+        if (causes.getFirst() instanceof OutOfMemoryError error) {
+            console.report(Shortage.in(String.valueOf(error.getMessage()))
+                    .map(shortage -> shortage.exception().getMessage())
+                    .orElse("out of memory"
+                            + usersLine(console, error)
+                                    .map(line -> " at " + line)
+                                    .orElse("") + ": Java's limit is "
+                            + (Runtime.getRuntime().maxMemory() >> 20)
+                            + " MiB. Raise it, as with DSIM_JAVA_OPTS=-Xmx8g, or choose a smaller run"));
             trace(console, thrown);
             return ExitCode.USAGE;
         }

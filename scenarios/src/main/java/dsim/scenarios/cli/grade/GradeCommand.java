@@ -22,35 +22,26 @@ import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.output.JournalPlace;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.Untested;
+import dsim.scenarios.grade.ClassGrading;
 import dsim.scenarios.grade.GradeReport;
 import dsim.scenarios.grade.Grading;
 import dsim.scenarios.grade.Mark;
 import dsim.scenarios.grade.Submission;
 import dsim.scenarios.grade.roster.ClassList;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.DisturbedException;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.Programs;
-import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
-import dsim.scenarios.run.seeds.WorkerPool;
-import dsim.scenarios.storage.Journal;
-import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dsim.sim.socket.ProgramException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,7 +87,7 @@ public final class GradeCommand implements Callable<Integer> {
     @Mixin
     private SharedOption runLimit = SharedOption.time("The processor time that one run may take (default: 1min).");
 
-    @Option(names = "--fresh", description = "Discards the runs of earlier calls.")
+    @Option(names = "--fresh", description = "Starts again instead of continuing an interrupted call.")
     private boolean fresh;
 
     @Mixin
@@ -122,7 +113,7 @@ public final class GradeCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws InterruptedException {
         files.check(console);
         ImmutableList<Seed> all =
                 OptionValues.seeds(seeds.text().orElse("1..20"), SEEDS_MAX).all();
@@ -143,13 +134,41 @@ public final class GradeCommand implements Callable<Integer> {
         Optional<Submission> solution = reference.map(reader::reference);
         Scenario scenario = students.getFirst().draft().compile().orElseThrow();
         requireLanguages(scenario);
+        JournalPlace place = JournalPlace.open(console, "grade-" + scenario.name(), choiceOfRuns(), fresh);
+        return place.during(() -> grade(scenario.name(), plan, reader, students, solution, place));
+    }
+
+    /// The words that choose the runs. A command with the same words continues an interrupted one.
+    private List<String> choiceOfRuns() {
+        return Stream.of(
+                        file,
+                        folders,
+                        reference,
+                        classList,
+                        seeds.text(),
+                        set.values(),
+                        search.editsAfter(set.edits()),
+                        search.varies())
+                .map(String::valueOf)
+                .toList();
+    }
+
+    private int grade(
+            String name,
+            Grading.Plan plan,
+            StudentFolders reader,
+            List<Submission> students,
+            Optional<Submission> solution,
+            JournalPlace place) {
         ImmutableSet<Variation> wanted = search.varies() ? ImmutableSet.copyOf(Variation.values()) : ImmutableSet.of();
-        JournalPlace place = JournalPlace.open(console, "grade-" + scenario.name(), fresh);
-        try (Journal journal = place.journal();
-                Interruption interruption = new Interruption(console);
-                ProgressLine progress =
-                        ProgressLine.ticking(console, "students").begin(students.size())) {
-            Grading grading = new Grading(plan, journal, console.clock(), interruption, remark -> {
+        int jobCount = students.stream()
+                .flatMap(student -> student.varied(wanted).compile().stream())
+                .mapToInt(jobs::count)
+                .min()
+                .orElse(1);
+        ProgressLine progress = ProgressLine.ticking(console, "students").begin(students.size());
+        try (Interruption interruption = new Interruption(console)) {
+            Grading grading = new Grading(plan, place.journal(), console.clock(), interruption, remark -> {
                 progress.clear();
                 console.report(remark + "; Ctrl-C prints the finished rows");
             });
@@ -157,38 +176,30 @@ public final class GradeCommand implements Callable<Integer> {
             Optional<Mark> ofSolution = interruption.isWanted() ? Optional.empty() : marked;
             ImmutableSet<Variation> fair =
                     ofSolution.map(GradeCommand::variationsOf).orElse(wanted);
-            List<Mark> marks = forEach(
-                    jobs.count(scenario),
-                    students,
-                    progress,
-                    interruption,
-                    student -> grading.mark(student, fair)
-                            .filter(mark ->
-                                    mark.obstacle().isEmpty() || !interruption.isWanted())); // Ctrl-C may kill programs
+            ClassGrading ofClass = new ClassGrading(grading, fair, interruption::isWanted);
+            List<Mark> marks = ofClass.marks(students, jobCount, progress::step);
+            List<Mark> withSolution =
+                    Stream.concat(ofSolution.stream(), marks.stream()).toList();
+            Optional<ProgramException> cut = ofClass.cutShortBy(withSolution);
+            progress.close();
             if (grading.reused() > 0) {
                 console.report(Numbers.counted(grading.reused(), "run") + " reused from " + place.path());
             }
-            GradeReport report = GradeReport.of(
-                    scenario.name(),
-                    all,
-                    Sets.difference(wanted, fair),
-                    Stream.concat(ofSolution.stream(), marks.stream()));
+            GradeReport report =
+                    GradeReport.of(name, plan.seeds(), Sets.difference(wanted, fair), withSolution.stream());
             Document document = completed(report.ofClass(marks, students.size(), ImmutableMap.of()), marks);
             files.print(console, document);
-            Optional<StudentPages> pages =
-                    files.page().map(page -> new StudentPages(console, page, report, grading, interruption));
-            List<StudentPages.Page> feedback = pages.map(writer -> forEach(
-                            jobs.count(scenario),
-                            marks.stream()
-                                    .filter(mark -> mark.submission().hasFolder())
-                                    .toList(),
-                            ProgressLine.ticking(console, "pages").begin(marks.size()),
-                            interruption,
-                            mark -> Optional.of(writer.of(mark, reader.viewOf(mark.submission())))))
-                    .orElse(List.of());
+            String howToContinue = "finished runs are kept in " + place.path() + "; run the same command to continue"
+                    + (files.isAsked() ? "; no report was written" : "");
+            if (cut.isPresent() && !interruption.isWanted()) {
+                throw new DisturbedException(cut.get().getMessage() + ". The marks are incomplete; " + howToContinue);
+            }
+            Optional<StudentPages> pages = files.page()
+                    .map(page -> new StudentPages(console, page, report, grading, interruption, optionsOfRuns()));
+            List<StudentPages.Page> feedback =
+                    pages.map(writer -> writer.of(marks, reader, jobCount)).orElse(List.of());
             if (interruption.isWanted()) {
-                console.report("interrupted; finished runs are kept in " + place.path()
-                        + "; run the same command to continue" + (files.isAsked() ? "; no report was written" : ""));
+                console.report("interrupted; " + howToContinue);
                 return ExitCode.INTERRUPTED;
             }
             Map<String, String> links = new HashMap<>();
@@ -196,17 +207,22 @@ public final class GradeCommand implements Callable<Integer> {
                 pages.orElseThrow().write(each);
                 links.put(each.student(), each.name());
             }
-            files.write(completed(report.ofClass(marks, students.size(), links), marks));
-            if (marks.stream().anyMatch(mark -> mark.obstacle().orElse(null) instanceof StalledException)) {
-                throw new UsageException(
-                        "the marks are incomplete, because a program has neither answered nor computed."
-                                + " Its row says 'no result'. Run the command again to repeat only the missing runs");
-            }
+            files.write(
+                    completed(report.ofClass(marks, students.size(), links), marks), new EarlierMarks(console, marks));
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
-        } catch (UncheckedIOException e) {
-            throw new UsageException(
-                    place.path() + " cannot be written: " + IoErrors.of(Objects.requireNonNull(e.getCause())));
+        } finally {
+            progress.close();
         }
+    }
+
+    /// The options that change the runs without changing the scenario.
+    private ImmutableList<String> optionsOfRuns() {
+        ImmutableList.Builder<String> words = ImmutableList.builder();
+        runLimit.text().ifPresent(limit -> words.add("--for", limit));
+        if (!search.varies()) {
+            words.add("--no-variations");
+        }
+        return words.build();
     }
 
     /// Adds what was not tested, and the command that repeats the runs without random faults if a student has not
@@ -243,27 +259,5 @@ public final class GradeCommand implements Callable<Integer> {
                     + reference.finding().observed());
         }
         return reference.variations();
-    }
-
-    /// The results in the order of the tasks.
-    private static <T, R> List<R> forEach(
-            int threads,
-            List<T> tasks,
-            ProgressLine progress,
-            Interruption interruption,
-            Function<T, Optional<R>> work) {
-        SortedMap<Integer, R> results = new TreeMap<>();
-        Iterator<Integer> next = IntStream.range(0, tasks.size()).iterator();
-        try (progress) {
-            WorkerPool.<Integer, Optional<R>>work(
-                    threads,
-                    () -> next.hasNext() && !interruption.isWanted() ? Optional.of(next.next()) : Optional.empty(),
-                    index -> work.apply(tasks.get(index)),
-                    (index, result) -> {
-                        result.ifPresent(each -> results.put(index, each));
-                        progress.step();
-                    });
-        }
-        return ImmutableList.copyOf(results.values());
     }
 }

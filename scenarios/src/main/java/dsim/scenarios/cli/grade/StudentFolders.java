@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.grade;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
@@ -19,10 +20,12 @@ import dsim.scenarios.request.RequestReader;
 import dsim.scenarios.request.Resolver;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
+import dsim.scenarios.yaml.YamlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +119,32 @@ final class StudentFolders {
         return Objects.requireNonNull(views.get(student.student()));
     }
 
+    /// The lab as a student with a folder has it at home. Thread safe.
+    LabCopy copyFor(Submission student) {
+        StudentFiles loader = new StudentFiles(console.directory(), student.folder());
+        ScenarioReader reader = new ScenarioReader(console.algorithms());
+        Map<String, Optional<String>> folders = new LinkedHashMap<>();
+        ParseResult written = reader.read(file, loader, Overrides.none().withSeed("1"), tree -> {
+            folders.putAll(ProgramPaths.foldersOfGroups(tree));
+            return ProgramPaths.withFolder(tree, student.groups(), student.folder());
+        });
+        return new LabCopy(
+                real(file),
+                loader.ofTeacher().stream().map(this::real).collect(ImmutableSet.toImmutableSet()),
+                written.draft(),
+                written.definition().flatMap(YamlText::mapping),
+                groups.needsReference(folders, student.groups()));
+    }
+
+    private Path real(String name) {
+        Path path = console.directory().resolve(name);
+        try {
+            return path.toRealPath();
+        } catch (IOException _) {
+            return path.toAbsolutePath().normalize();
+        }
+    }
+
     private String nameOf(Path folder) {
         return String.valueOf(
                 console.directory().resolve(folder).toAbsolutePath().normalize().getFileName());
@@ -169,7 +198,7 @@ final class StudentFolders {
         Set<String> ofStudent = new LinkedHashSet<>();
         ParseResult reading = reader.read(file, loader, own, tree -> {
             ofStudent.addAll(groups.among(ProgramPaths.foldersOfGroups(tree), () -> runsAlone(reader, own)));
-            views.put(student, new StudentView(ProgramPaths.commands(tree), ofStudent, list.cellsOf(student)));
+            views.put(student, new StudentView(ProgramPaths.commands(tree), ofStudent));
             try {
                 return ProgramPaths.withCells(ProgramPaths.withFolder(tree, ofStudent, folder), list.cellsOf(student));
             } catch (IllegalArgumentException e) {

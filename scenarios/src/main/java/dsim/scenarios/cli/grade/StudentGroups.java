@@ -49,6 +49,17 @@ record StudentGroups(Path directory, String scenario, Optional<Path> reference) 
         return ImmutableSet.copyOf(Maps.filterValues(named, solution::equals).keySet());
     }
 
+    /// Whether [#among] finds these groups only with the help of the reference.
+    boolean needsReference(Map<String, Optional<String>> folders, Set<String> found) {
+        try {
+            return !new StudentGroups(directory, scenario, Optional.empty())
+                    .among(folders, () -> false)
+                    .equals(found);
+        } catch (UsageException _) {
+            return true;
+        }
+    }
+
     private Path real(String path) {
         return directory.resolve(path).toAbsolutePath().normalize();
     }

@@ -47,11 +47,8 @@ import dsim.scenarios.run.seeds.RunExecutor;
 import dsim.scenarios.run.seeds.SeedList;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.storage.Journal;
-import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.ValueList;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -142,7 +139,7 @@ public final class SweepCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws InterruptedException {
         markdown.check(options.files());
         options.check(console);
         until.ifPresent(text -> OptionValues.duration("--until", text));
@@ -282,16 +279,18 @@ public final class SweepCommand implements Callable<Integer> {
 
     // ---- runs
 
-    private int execute(SweepPlan plan, ProgressLine progress) throws IOException, InterruptedException {
+    private int execute(SweepPlan plan, ProgressLine progress) throws InterruptedException {
         JournalPlace place =
-                JournalPlace.open(console, plan.points().getFirst().scenario().name(), fresh);
-        Path path = place.path();
+                JournalPlace.open(console, plan.points().getFirst().scenario().name(), arguments(), fresh);
+        return place.during(() -> execute(plan, place.journal(), place.path(), progress));
+    }
+
+    private int execute(SweepPlan plan, Journal journal, Path path, ProgressLine progress) throws InterruptedException {
         SweepResult result;
-        try (Interruption interruption = new Interruption(console);
-                Journal journal = place.journal()) {
+        try (Interruption interruption = new Interruption(console)) {
             long kept = plan.target().isPresent()
                     ? 0
-                    : journal.count(plan.points().stream().map(SweepPoint::key), plan.seeds());
+                    : journal.count(plan.points().stream().map(point -> point.keyIn(journal)), plan.seeds());
             if (kept > 0) {
                 console.report(
                         kept + " of " + plan.runs() + " runs are reused from " + path + "; --fresh repeats them");
@@ -300,8 +299,6 @@ public final class SweepCommand implements Callable<Integer> {
                     options.executor().open(console, plan.points().getFirst().scenario(), interruption)) {
                 progress.begin(plan.runs());
                 result = SweepRun.of(plan, runs, journal, new SweepRun.Watch(interruption::isWanted, progress::step));
-            } catch (UncheckedIOException e) {
-                throw new UsageException(path + " cannot be written: " + IoErrors.of(e));
             }
             SweepPoint first = plan.points().getFirst();
             SweepReport report = new SweepReport(

@@ -3,6 +3,7 @@ package dsim.scenarios.cli.option;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Language;
 import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.python.HashMemory;
 import dsim.scenarios.workspace.UsageException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -27,11 +28,13 @@ public final class Jobs {
 
     /// The number of parallel runs of a scenario. A run of Python programs often waits for one of their processes, so a
     /// processor has room for two runs. JVMs compile in the background, and keep the processors busy without that.
+    /// There
+    /// are fewer runs if only those fit into the memory.
     ///
     /// @throws UsageException if it is invalid
     public int count(Scenario scenario) {
         boolean hasJvms = ProgramSettings.anyIn(scenario, program -> program.language() == Language.JAVA);
-        return count(scenario.hasPrograms() && !hasJvms ? 2 : 1);
+        return scenario.hasPrograms() ? Math.min(count(hasJvms ? 1 : 2), HashMemory.jobsMax(scenario)) : count();
     }
 
     private int count(int perProcessor) {

@@ -1,13 +1,18 @@
 package dsim.scenarios.cli.output;
 
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.program.DisturbedException;
+import dsim.scenarios.run.cluster.ClusterException;
 import dsim.scenarios.storage.Build;
 import dsim.scenarios.storage.Journal;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /// The open journal of a scenario's sweeps.
 ///
@@ -18,15 +23,16 @@ public record JournalPlace(Path path, Journal journal) {
 
     /// Opens `SCENARIO.jsonl`. If another build wrote that file, says so and opens `SCENARIO.BUILD.jsonl`.
     ///
+    /// @param arguments the words of the command that choose its runs
     /// @param anew whether to discard the runs of this build
     /// @throws UsageException if the journal is in use or cannot be opened
-    public static JournalPlace open(Console console, String scenario, boolean anew) {
+    public static JournalPlace open(Console console, String scenario, List<String> arguments, boolean anew) {
         Build build = console.build();
         String own = scenario + "." + build.fingerprint();
         Path path = file(exists(console, own) && !exists(console, scenario) ? own : scenario);
         for (int number = 1; ; number++) {
             try {
-                return new JournalPlace(path, Journal.open(console.directory().resolve(path), build, anew));
+                return new JournalPlace(path, Journal.open(console.directory().resolve(path), build, arguments, anew));
             } catch (Journal.ForeignException e) {
                 Path next = file(number == 1 ? own : own + "-" + number);
                 console.report(path + " " + e.getMessage() + " and is kept; this build uses " + next);
@@ -36,6 +42,35 @@ public record JournalPlace(Path path, Journal journal) {
             } catch (IOException e) {
                 throw new UsageException(path + " cannot be used: " + IoErrors.of(e));
             }
+        }
+    }
+
+    /// The work of a command, which returns its exit code.
+    public interface Work {
+        int execute() throws InterruptedException;
+    }
+
+    /// Executes a command, and closes the journal. The command can be continued if the user, the machine or a cluster
+    /// has cut it short. Any other end finishes it, even an error.
+    public int during(Work work) throws InterruptedException {
+        try (journal) {
+            int exitCode;
+            try {
+                exitCode = work.execute();
+            } catch (DisturbedException | ClusterException | UncheckedIOException e) {
+                throw e;
+            } catch (RuntimeException e) {
+                journal.finish();
+                throw e;
+            }
+            if (exitCode != ExitCode.INTERRUPTED) {
+                journal.finish();
+            }
+            return exitCode;
+        } catch (IOException e) {
+            throw new UsageException(path + " cannot be written: " + IoErrors.of(e));
+        } catch (UncheckedIOException e) {
+            throw new UsageException(path + " cannot be written: " + IoErrors.of(e));
         }
     }
 

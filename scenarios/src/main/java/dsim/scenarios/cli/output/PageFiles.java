@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
 /// the page lists their hashes, by which the next page recognizes them.
 public record PageFiles(Console console, ResultFile page, Function<Document, String> printer, boolean hasCsv) {
 
-    public void write(Document report) {
+    /// Writes the page and its data.
+    ///
+    /// @param keepsCopies whether to keep the earlier page and its data as copies
+    public void write(Document report, boolean keepsCopies) {
         try (SpooledText json = new SpooledText();
                 SpooledText csv = new SpooledText()) {
             Map<String, ByteSource> data = new LinkedHashMap<>();
@@ -27,11 +30,11 @@ public record PageFiles(Console console, ResultFile page, Function<Document, Str
                 CsvPrinter.print(report, csv);
                 data.put(".csv", csv.bytes());
             }
-            write(report, data);
+            write(report, data, keepsCopies);
         }
     }
 
-    private void write(Document report, Map<String, ByteSource> data) {
+    private void write(Document report, Map<String, ByteSource> data, boolean keepsCopies) {
         String before = page.content()
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElse("");
@@ -41,6 +44,9 @@ public record PageFiles(Console console, ResultFile page, Function<Document, Str
         Map<ResultFile, ByteSource> files = new LinkedHashMap<>();
         files.put(page, ByteSource.wrap(html.getBytes(StandardCharsets.UTF_8)));
         data.forEach((ending, bytes) -> files.put(beside(ending, bytes, before), bytes));
+        if (keepsCopies) {
+            files.keySet().forEach(ResultFile::keepCopy);
+        }
 
         Iterator<String> outcomes = ResultFile.storeAll(files).iterator();
         console.report(page + outcomes.next());
@@ -48,6 +54,7 @@ public record PageFiles(Console console, ResultFile page, Function<Document, Str
         Iterator<String> endings = data.keySet().iterator();
         for (ResultFile file : Iterables.skip(files.keySet(), 1)) {
             report(page.withEnding(endings.next()), file, outcomes.next());
+            file.finish();
         }
     }
 

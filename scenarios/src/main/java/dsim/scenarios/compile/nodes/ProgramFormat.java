@@ -64,7 +64,7 @@ public final class ProgramFormat {
             ValueTypes.maybe(TEMPLATE),
             "the working directory, relative to 'folder' (default: the program's folder)");
     private static final Parameter<ImmutableList<Template>> INPUT =
-            Parameter.of("input", ValueTypes.list(TEMPLATE), "[]", "lines for standard input");
+            Parameter.of(ProgramPaths.INPUT, ValueTypes.list(TEMPLATE), "[]", "lines for standard input");
     private static final Parameter<ProgramSettings.Writes> WRITES = Parameter.of(
             "writes",
             ValueTypes.oneOf(ProgramSettings.Writes.class),

@@ -4,6 +4,9 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.scenarios.compile.value.NamedFiles;
 import dsim.scenarios.program.DrawnNumbers;
+import dsim.scenarios.program.JavaCommand;
+import dsim.scenarios.program.PythonCommand;
+import dsim.scenarios.program.Template;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
 public final class ProgramPaths {
 
     static final String FOLDER = "folder";
+    static final String INPUT = "input";
     public static final String CHECKER = "checker";
     public static final String CELLS = "cells";
 
@@ -160,15 +164,26 @@ public final class ProgramPaths {
         return new Place(group, ProgramFormat.languageOf(group).orElseThrow().key());
     }
 
-    /// Replaces the command lines of some groups, and removes the cells of checkers whose names are not wanted.
-    public static Tree.Mapping withCommandsAndCells(
-            Tree.Mapping scenario, Map<String, String> commands, Predicate<String> isWanted) {
-        groups(scenario).forEach((name, group) -> {
-            String replacement = commands.get(name);
-            if (replacement != null && !replacement.equals(command(group).get())) {
-                command(group).set(replacement);
+    /// Removes all that some groups give to their programs: the variables, options and arguments, and the key `input`.
+    public static Tree.Mapping withOnlyFileNames(Tree.Mapping scenario, Set<String> names) {
+        for (Tree.Mapping group :
+                Maps.filterKeys(groups(scenario), names::contains).values()) {
+            Place command = command(group);
+            String line = new Template(command.get()).withoutBlanksInPlaceholders();
+            String bare = switch (ProgramFormat.languageOf(group).orElseThrow()) {
+                case PYTHON -> PythonCommand.parse(line).fileNames();
+                case JAVA -> JavaCommand.parse(line).fileNames();
+            };
+            if (!bare.equals(command.get())) {
+                command.set(bare);
             }
-        });
+            group.remove(INPUT);
+        }
+        return scenario;
+    }
+
+    /// Removes the cells of checkers whose names are not wanted.
+    public static Tree.Mapping withOnlyCells(Tree.Mapping scenario, Predicate<String> isWanted) {
         for (Place checker : checkers(scenario)) {
             checker.mapping.mapping(CELLS).ifPresent(cells -> {
                 cells.entries().keySet().removeIf(isWanted.negate());

@@ -119,7 +119,7 @@ public record SweepPoint(
     }
 
     /// The key under which a journal keeps the runs of this point.
-    public String key() {
-        return Journal.keyOf(scenario, definition);
+    public String keyIn(Journal journal) {
+        return journal.keyOf(scenario, definition);
     }
 }

@@ -7,12 +7,12 @@ import dsim.reports.stats.StopRule;
 import dsim.reports.stats.Summary;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.run.seeds.Judgement;
+import dsim.scenarios.run.seeds.PinnedFiles;
 import dsim.scenarios.run.seeds.PlannedFaultsOnly;
 import dsim.scenarios.run.seeds.RunExecutor;
 import dsim.scenarios.run.seeds.RunSummary;
 import dsim.scenarios.run.seeds.WorkerPool;
 import dsim.scenarios.storage.Journal;
-import dsim.sim.socket.ProgramException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -59,6 +59,7 @@ public final class SweepRun {
     private final class PointProgress {
 
         private final SweepPoint point;
+        private final PinnedFiles files;
         private final String key;
 
         /// Finished runs by the index of their seed; there may be gaps.
@@ -77,7 +78,8 @@ public final class SweepRun {
 
         PointProgress(SweepPoint point) {
             this.point = point;
-            this.key = point.key();
+            this.files = PinnedFiles.of(point.scenario());
+            this.key = point.keyIn(journal);
         }
 
         void put(long index, RunSummary note) {
@@ -151,8 +153,10 @@ public final class SweepRun {
         ImmutableList<Seed> seeds =
                 batch.indexes().stream().map(plan.seeds()::get).collect(ImmutableList.toImmutableList());
         PlannedFaultsOnly alone = point.alone();
+        PinnedFiles files = batch.progress().files;
         RunExecutor.Trial<RunSummary> summary = (scenario, events) -> Judgement.of(
                         scenario,
+                        files,
                         new SimulatedRun(scenario, events).evaluate(),
                         alone,
                         planned -> new SimulatedRun(planned, events).evaluate())
@@ -161,10 +165,6 @@ public final class SweepRun {
     }
 
     private void onFinished(Batch batch, ImmutableList<RunSummary> finished) {
-        SweepPoint point = batch.progress().point;
-        if (point.scenario().hasPrograms() && !point.key().equals(batch.progress().key)) {
-            throw new ProgramException("a file that the programs name was changed during the sweep: start it again");
-        }
         for (int i = 0; i < finished.size(); i++) {
             try {
                 journal.keep(batch.progress().key, finished.get(i), ImmutableMap.of());

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dsim.scenarios.program.Shortage;
 import dsim.scenarios.program.process.NodeProcess;
 import dsim.scenarios.program.process.ProcessorLimit;
 import dsim.sim.socket.ProgramException;
@@ -204,6 +205,11 @@ final class JvmProcess implements NodeProcess {
     @Override
     public boolean isOutOfMemory() {
         return FULL_HEAP.matcher(log()).find();
+    }
+
+    @Override
+    public Optional<Shortage> shortage() {
+        return Shortage.in(log());
     }
 
     @Override

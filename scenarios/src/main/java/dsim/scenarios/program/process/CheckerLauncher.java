@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /// Calls checkers. They are Python files, whatever the language of the programs.
 public interface CheckerLauncher {
@@ -15,14 +14,12 @@ public interface CheckerLauncher {
     ///
     /// @param directory an empty one, for this call
     /// @param disks for each node, where its files and its working directory are
-    /// @param onRead receives the path of each file that the checker has read, and a word for any other input
     Checker.Result call(
             Checker<?> checker,
             Path directory,
             List<Checker.Line> lines,
             List<Checker.Sent> messages,
             FaultReport faults,
-            Map<String, Object> disks,
-            Consumer<String> onRead)
+            Map<String, Object> disks)
             throws IOException;
 }

@@ -1,5 +1,6 @@
 package dsim.scenarios.program.process;
 
+import dsim.scenarios.program.Shortage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -36,6 +37,11 @@ public interface NodeProcess {
     /// Whether a process that has ended, or was terminated, had no memory left to go on or to report that.
     default boolean isOutOfMemory() {
         return false;
+    }
+
+    /// The shortage of the real machine that the process has logged, if any.
+    default Optional<Shortage> shortage() {
+        return Optional.empty();
     }
 
     /// Names the process as the subject of a sentence such as "... was killed".

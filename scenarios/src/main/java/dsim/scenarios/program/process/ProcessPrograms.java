@@ -24,12 +24,10 @@ import dsim.trace.TraceSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -48,7 +46,6 @@ public final class ProcessPrograms implements Programs {
     private final Scenario scenario;
     private final ImmutableList<ProgramNode> nodes;
     private final RunState run;
-    private final Set<String> readByCheckers = new HashSet<>();
 
     /// Any node's sockets lead to what all nodes share.
     private Optional<Host> host = Optional.empty();
@@ -97,20 +94,22 @@ public final class ProcessPrograms implements Programs {
                                 "cwd",
                                 node.launcher().cwd(node).toString()));
             }
-            return Services.CHECKERS.call(
-                    checker, run.newDirectory(), lines, run.traffic().all(), faults, disks, readByCheckers::add);
+            Path directory = run.newDirectory();
+            try {
+                return Services.CHECKERS.call(
+                        checker, directory, lines, run.traffic().all(), faults, disks);
+            } finally {
+                requireNoShortage(); // before the checker's files make room
+                Directories.remove(directory);
+            }
         } catch (IOException e) {
             throw new ProgramException("the checker " + checker.file() + " cannot be started: " + e.getMessage(), e);
         }
     }
 
     @Override
-    public boolean hasCheckerReadUnhashed() {
-        return !readByCheckers.isEmpty()
-                && !ProgramVersion.filesOf(scenario).values().stream()
-                        .map(Path::toString)
-                        .toList()
-                        .containsAll(readByCheckers);
+    public void requireNoShortage() {
+        run.shortages().requireNone();
     }
 
     @Override
@@ -124,7 +123,7 @@ public final class ProcessPrograms implements Programs {
         if (count > 0) {
             warnings.add("the programs read " + unhashed.getFirst().getFileName()
                     + (count > 1 ? " and " + (count - 1) + " more" : "")
-                    + ", of which records have no hash: 'sweep' reuses no run, and 'replay' cannot name an edit");
+                    + ", of which records have no hash, so 'replay' cannot name an edit");
         }
         ProgramSettings.Edition edition = nodes.stream()
                 .map(node -> node.config().edition())

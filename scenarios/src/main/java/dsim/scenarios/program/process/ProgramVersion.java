@@ -13,6 +13,7 @@ import com.google.common.io.MoreFiles;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Language;
+import dsim.scenarios.program.TypedLine;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.Payload;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -32,9 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// The versions of the languages and files on which the runs of a scenario depend, besides its text and seed.
 ///
 /// The record of a run stores a hash of each source file, and of each data file whose name appears in the program. With
-/// these hashes, `replay` can tell you which file was edited, and `sweep` knows which results it can reuse. If a
-/// program reads a file that dsim does not track, the user gets a warning, and `sweep` never reuses the result of that
-/// run.
+/// these hashes, `replay` can tell you which file was edited, and an interrupted command knows which results it can
+/// reuse. If a program reads a file that dsim does not track, the user gets a warning.
 ///
 /// @param languages the version of each language that the programs and checkers use
 /// @param files the SHA-256 of each file, by group and path, such as `p: bully.py`
@@ -60,12 +61,20 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
 
     /// The files that have a hash, by their keys in [#files].
     static SortedMap<String, Path> filesOf(Scenario scenario) {
+        return filesOf(scenario, ImmutableSet.of());
+    }
+
+    /// The files that have a hash, without those of some groups.
+    public static SortedMap<String, Path> filesOf(Scenario scenario, Set<String> leftOut) {
         List<String> typed = scenario.workload().stream()
-                .map(action -> action.message() instanceof Payload line ? line.text() : "")
+                .map(action -> action.message() instanceof Payload line ? TypedLine.of(line) : "")
                 .toList();
         SortedMap<String, Path> files = new TreeMap<>();
         try {
             for (List<ProgramNode> group : groupsAndCheckers(scenario)) {
+                if (leftOut.contains(group.getFirst().group())) {
+                    continue;
+                }
                 Path folder = Path.of(group.getFirst().config().folder()).toRealPath();
                 for (Path file : group.getFirst().launcher().files(group, typed)) {
                     files.put(group.getFirst().group() + ": " + folder.relativize(file), file);
@@ -150,15 +159,21 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
 
     /// The differences between this version and the present one, one clause each.
     public ImmutableList<String> changesIn(ProgramVersion now) {
-        ImmutableSet.Builder<String> changes = ImmutableSet.builder();
-        MapDifference<String, String> difference = Maps.difference(files, now.files);
-        difference.entriesDiffering().keySet().forEach(file -> changes.add(path(file) + " was edited"));
-        difference.entriesOnlyOnLeft().keySet().forEach(file -> changes.add(path(file) + " is missing or unused"));
-        difference.entriesOnlyOnRight().keySet().forEach(file -> changes.add(path(file) + " is new"));
+        ImmutableSet.Builder<String> changes = ImmutableSet.<String>builder().addAll(changes(files, now.files));
         if (!languages.equals(now.languages)) {
             changes.add("it was recorded with " + languagesInWords() + ", and this is " + now.languagesInWords());
         }
         return changes.build().asList();
+    }
+
+    /// The differences between two values of [#files], one clause each.
+    public static ImmutableList<String> changes(Map<String, String> then, Map<String, String> now) {
+        ImmutableList.Builder<String> changes = ImmutableList.builder();
+        MapDifference<String, String> difference = Maps.difference(then, now);
+        difference.entriesDiffering().keySet().forEach(file -> changes.add(path(file) + " was edited"));
+        difference.entriesOnlyOnLeft().keySet().forEach(file -> changes.add(path(file) + " is missing or unused"));
+        difference.entriesOnlyOnRight().keySet().forEach(file -> changes.add(path(file) + " is new"));
+        return changes.build();
     }
 
     private static String path(String file) {

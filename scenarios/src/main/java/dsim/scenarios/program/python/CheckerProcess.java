@@ -14,7 +14,6 @@ import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Message;
-import dsim.scenarios.program.process.Directories;
 import dsim.scenarios.program.process.ProcessorLimit;
 import dsim.sim.socket.ProgramException;
 import java.io.BufferedOutputStream;
@@ -26,15 +25,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /// Calls the function `check(run)` of a user's file, in an ordinary Python process. See `call_checker.py`.
-record CheckerProcess(Checker<?> checker, Path directory, Consumer<String> onRead) {
+record CheckerProcess(Checker<?> checker, Path directory) {
 
     private static final String SCRIPT = "call_checker.py";
     private static final int SECONDS_MAX = 60;
 
-    /// Calls the checker, and removes the directory.
+    /// Calls the checker.
     ///
     /// @param disks for each node, its command line, and where its files and its working directory are
     /// @throws ProgramException if it raises another exception than `AssertionError`, or does not end
@@ -67,12 +65,6 @@ record CheckerProcess(Checker<?> checker, Path directory, Consumer<String> onRea
                 }
             }
             int status = execute();
-            Path inputs = directory.resolve("inputs");
-            if (Files.exists(inputs)) {
-                JsonParser.array().from(Files.readString(inputs)).forEach(input -> onRead.accept(input.toString()));
-            } else {
-                onRead.accept("unknown");
-            }
             Path answer = directory.resolve("answer");
             if (!Files.exists(answer)) {
                 throw broken("ended with status " + status + " before check(run) had returned");
@@ -87,8 +79,6 @@ record CheckerProcess(Checker<?> checker, Path directory, Consumer<String> onRea
                     whole.status(), whole.reason(), whole.atNanos(), whole.nodes(), parts.subList(1, parts.size()));
         } catch (JsonParserException _) {
             throw broken("left an answer that cannot be read");
-        } finally {
-            Directories.remove(directory);
         }
     }
 

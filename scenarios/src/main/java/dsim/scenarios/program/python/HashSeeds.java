@@ -1,17 +1,14 @@
 package dsim.scenarios.program.python;
 
 import com.google.common.collect.ImmutableList;
-import com.sun.management.OperatingSystemMXBean;
-import dsim.document.Numbers;
 import dsim.node.Behaviour;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import dsim.scenarios.program.Language;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.process.Launcher;
 import dsim.scenarios.program.process.ProgramNode;
-import dsim.sim.socket.ProgramException;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -27,24 +24,17 @@ final class HashSeeds {
     /// So many hash seeds take turns: among all processes in old editions, and otherwise among restarted processes.
     private static final int ROTATING = 8;
 
-    /// The memory of a fork server together with one small node.
-    private static final long MEBIBYTES_PER_SERVER = 18;
-
     private final int shared;
     private final ImmutableList<Integer> own;
     private int starts;
 
     /// Draws the hash seeds of a run.
     ///
-    /// @throws ProgramException if their fork servers cannot fit into this machine's memory
+    /// @throws dsim.sim.socket.ProgramException if their fork servers cannot fit into this machine's memory
     HashSeeds(Seed seed, List<ProgramNode> nodes) {
-        int nodesWithOwnSeed =
-                (int) nodes.stream().filter(HashSeeds::hasOwnSeed).count();
+        int nodesWithOwnSeed = countOwn(nodes);
         if (nodesWithOwnSeed > ROTATING) {
-            requireMemory(
-                    nodesWithOwnSeed,
-                    ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
-                            .getTotalMemorySize());
+            HashMemory.requireOneRun(nodesWithOwnSeed, HashMemory.totalBytes());
         }
         Rng random = new Rng(StreamKey.of(seed, "hash seed"));
         shared = 1 + random.below(SHARED);
@@ -52,6 +42,13 @@ final class HashSeeds {
                 .filter(hashSeed -> hashSeed != shared)
                 .boxed()
                 .toList());
+    }
+
+    /// The number of Python nodes that have a hash seed of their own.
+    static int countOwn(List<ProgramNode> nodes) {
+        return (int) nodes.stream()
+                .filter(node -> node.config().language() == Language.PYTHON && hasOwnSeed(node))
+                .count();
     }
 
     private static boolean hasOwnSeed(ProgramNode node) {
@@ -71,18 +68,5 @@ final class HashSeeds {
         }
         int number = starts++;
         return number < own.size() ? own.get(number) : own.size() + 2 + number % ROTATING;
-    }
-
-    /// A quarter of the memory must remain for dsim and the operating system.
-    static void requireMemory(int nodesWithOwnSeed, long totalBytes) {
-        long needed = nodesWithOwnSeed * MEBIBYTES_PER_SERVER;
-        long usable = (totalBytes >> 20) * 3 / 4;
-        if (needed > usable) {
-            throw new ProgramException(Numbers.counted(nodesWithOwnSeed, "Python node")
-                    + " with their own hash seeds need about " + Numbers.grouped(needed)
-                    + " MiB of memory, but this machine can spare only " + Numbers.grouped(usable)
-                    + " MiB. Use fewer nodes, or give their group 'hash: shared'. With 'hash: shared', all nodes order"
-                    + " a set of strings alike, which real processes do not");
-        }
     }
 }

@@ -2,6 +2,7 @@ package dsim.scenarios.program.python;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
+import dsim.scenarios.program.Shortage;
 import dsim.scenarios.program.process.ProcessorLimit;
 import dsim.sim.socket.ProgramException;
 import java.io.IOException;
@@ -34,6 +35,9 @@ public final class Interpreter {
 
     private static final Supplier<Interpreter> INSTALLED = Suppliers.memoize(() -> find(System.getenv()));
     private static final Map<Integer, ForkServer> SERVERS = new HashMap<>();
+
+    /// All servers, including those that were killed. Runs may still use their directories.
+    private static final List<ForkServer> STARTED = new ArrayList<>();
 
     /// The runs and commands that still need the servers.
     private static final Set<Object> USERS = new HashSet<>();
@@ -88,7 +92,8 @@ public final class Interpreter {
             } finally {
                 process.destroyForcibly();
             }
-        } catch (IOException _) {
+        } catch (IOException e) {
+            Shortage.ruleOut(e);
             return "";
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -100,12 +105,13 @@ public final class Interpreter {
         return INSTALLED.get().executable;
     }
 
-    /// The server whose children have this hash seed.
+    /// The server whose children have this hash seed. A server that was killed is replaced.
     static synchronized ForkServer server(int hashSeed) throws IOException {
         ForkServer server = SERVERS.get(hashSeed);
-        if (server == null) {
+        if (server == null || !server.isAlive()) {
             server = new ForkServer(INSTALLED.get().executable, hashSeed);
             SERVERS.put(hashSeed, server);
+            STARTED.add(server);
         }
         return server;
     }
@@ -129,7 +135,8 @@ public final class Interpreter {
     /// Ends all servers and waits for them, unless they are retained. Otherwise they end just after this process.
     public static synchronized void shutDown() {
         if (USERS.isEmpty()) {
-            SERVERS.values().forEach(ForkServer::close);
+            STARTED.forEach(ForkServer::close);
+            STARTED.clear();
             SERVERS.clear();
         }
     }

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.function.Consumer;
 
 /// Starts Python programs as children of a fork server, and checkers as ordinary processes.
 public final class PythonLauncher implements Launcher, CheckerLauncher {
@@ -104,9 +103,8 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
             List<Checker.Line> lines,
             List<Checker.Sent> messages,
             FaultReport faults,
-            Map<String, Object> disks,
-            Consumer<String> onRead)
+            Map<String, Object> disks)
             throws IOException {
-        return new CheckerProcess(checker, directory, onRead).call(lines, messages, faults, disks);
+        return new CheckerProcess(checker, directory).call(lines, messages, faults, disks);
     }
 }

@@ -26,19 +26,30 @@ public record Judgement(RunResult result, FaultEffects faults, Optional<RunResul
     /// @param written the scenario with the seed, before its random faults were drawn
     /// @param drawn the run with the random faults
     /// @param run runs the plan, unless the seed has failed already
+    /// @throws dsim.scenarios.program.DisturbedException if the files are no longer those that were pinned
     public static Optional<Judgement> of(
-            Scenario written, RunResult drawn, PlannedFaultsOnly plan, Function<Scenario, RunResult> run) {
-        return ofEachCheck(written, drawn, drawn.outcome() == Status.FAIL ? PlannedFaultsOnly.NONE : plan, run);
+            Scenario written,
+            PinnedFiles files,
+            RunResult drawn,
+            PlannedFaultsOnly plan,
+            Function<Scenario, RunResult> run) {
+        return ofEachCheck(written, files, drawn, drawn.outcome() == Status.FAIL ? PlannedFaultsOnly.NONE : plan, run);
     }
 
     /// Like [#of], but also runs the plan of a failed seed, because the other checks may still earn points.
     public static Optional<Judgement> ofEachCheck(
-            Scenario written, RunResult drawn, PlannedFaultsOnly plan, Function<Scenario, RunResult> run) {
-        Optional<Judgement> first = drawn.unlessInterrupted().map(result -> ofSingleRun(written, result));
-        return plan.positions().isEmpty()
-                ? first
-                : first.flatMap(judgement ->
-                        run.apply(plan.in(written)).unlessInterrupted().map(alone -> judgement.and(alone, plan)));
+            Scenario written,
+            PinnedFiles files,
+            RunResult drawn,
+            PlannedFaultsOnly plan,
+            Function<Scenario, RunResult> run) {
+        Optional<Judgement> judgement = drawn.unlessInterrupted().map(result -> ofSingleRun(written, result));
+        if (!plan.positions().isEmpty()) {
+            judgement = judgement.flatMap(
+                    first -> run.apply(plan.in(written)).unlessInterrupted().map(alone -> first.and(alone, plan)));
+        }
+        files.requireUnchanged(written);
+        return judgement;
     }
 
     /// Judges a seed by its drawn faults only.

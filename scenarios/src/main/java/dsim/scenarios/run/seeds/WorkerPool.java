@@ -1,14 +1,21 @@
 package dsim.scenarios.run.seeds;
 
+import com.google.common.collect.ImmutableList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /// Executes independent tasks on several threads. The calling thread supplies tasks and consumes results, so that only
 /// the tasks themselves must be thread-safe. Results arrive in any order.
@@ -66,6 +73,25 @@ public final class WorkerPool {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /// Executes a list of tasks, and returns the results that are present, in the order of the tasks.
+    ///
+    /// @param isOver whether to begin no more tasks
+    /// @param onDone called after each task, from the calling thread
+    public static <T, R> ImmutableList<R> inOrder(
+            int jobs, List<T> tasks, BooleanSupplier isOver, Function<T, Optional<R>> work, Runnable onDone) {
+        SortedMap<Integer, R> results = new TreeMap<>();
+        Iterator<Integer> next = IntStream.range(0, tasks.size()).iterator();
+        WorkerPool.<Integer, Optional<R>>work(
+                jobs,
+                () -> next.hasNext() && !isOver.getAsBoolean() ? Optional.of(next.next()) : Optional.empty(),
+                index -> work.apply(tasks.get(index)),
+                (index, result) -> {
+                    result.ifPresent(each -> results.put(index, each));
+                    onDone.run();
+                });
+        return ImmutableList.copyOf(results.values());
     }
 
     /// Executes a task, and returns what the calling thread has to do: consume the result, or rethrow the exception.

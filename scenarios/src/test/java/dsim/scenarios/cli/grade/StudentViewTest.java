@@ -43,12 +43,12 @@ class StudentViewTest {
                 .edited(tree -> ProgramPaths.withCells(tree, cells));
         assertThat(whole.text()).contains("server.py 7 42", "hidden", "late");
 
-        String shown = new StudentView(ImmutableMap.of("client", OWN, "server", OF_TEACHER), Set.of("client"), cells)
+        String shown = new StudentView(ImmutableMap.of("client", OWN, "server", OF_TEACHER), Set.of("client"))
                 .of(whole)
                 .text();
 
         assertEquals(
-                Map.of("client", "LEVEL=debug client.py 7", "server", "server.py 7 {answer:1..99}"),
+                Map.of("client", "LEVEL=debug client.py 7", "server", "server.py"),
                 ProgramPaths.commands(YamlText.mapping(shown).orElseThrow()));
         assertThat(shown).contains("Port").doesNotContain("42", "hidden", "late");
     }

@@ -144,8 +144,8 @@ class HashSeedsIT {
     void serversThatCannotFitIntoMemoryAreRefused() {
         long eightGibibytes = 8L << 30;
 
-        assertThatCode(() -> HashSeeds.requireMemory(200, eightGibibytes)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> HashSeeds.requireMemory(499, eightGibibytes))
+        assertThatCode(() -> HashMemory.requireOneRun(200, eightGibibytes)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> HashMemory.requireOneRun(499, eightGibibytes))
                 .isInstanceOf(ProgramException.class)
                 .hasMessageContaining("hash: shared");
     }

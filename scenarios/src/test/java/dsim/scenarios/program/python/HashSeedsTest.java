@@ -81,9 +81,17 @@ class HashSeedsTest {
     /// Three quarters of 2,400 MiB are 1,800 MiB, which is 18 MiB for each of 100 nodes.
     @Test
     void leavesAQuarterOfTheMemoryFree() {
-        HashSeeds.requireMemory(100, 2400L << 20);
+        HashMemory.requireOneRun(100, 2400L << 20);
 
-        assertThrows(ProgramException.class, () -> HashSeeds.requireMemory(101, 2400L << 20));
+        assertThrows(ProgramException.class, () -> HashMemory.requireOneRun(101, 2400L << 20));
+    }
+
+    /// Twenty nodes were measured at 814 MiB in four parallel runs. Of 1,000 MiB, only 750 are usable.
+    @Test
+    void allowsOnlyTheJobsThatFit() {
+        assertThat(HashMemory.jobsMax(20, 1000L << 20)).isEqualTo(3);
+        assertThat(HashMemory.jobsMax(20, 1200L << 20)).isEqualTo(4);
+        assertThat(HashMemory.jobsMax(20, 480L << 20)).isEqualTo(1);
     }
 
     /// Two million fork servers would need 34 TiB.

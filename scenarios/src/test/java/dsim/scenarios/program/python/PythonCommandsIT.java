@@ -50,8 +50,6 @@ class PythonCommandsIT {
     @ValueSource(strings = {"a.py", "parts/helper.py", "config1.txt"})
     void nameAnEditedFileAndReuseNoResult(String file) throws IOException {
         lab.dsim("sweep lab/s.yaml --seeds 1").assertSays(0);
-        lab.write("lab/notes.md", "not a file of the program");
-        lab.dsim("sweep lab/s.yaml --seeds 1").assertSays(0, "reused");
 
         lab.write("lab/" + file, "broken");
 

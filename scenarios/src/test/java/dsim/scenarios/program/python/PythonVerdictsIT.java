@@ -117,7 +117,7 @@ class PythonVerdictsIT {
                         "fay FAILED endless loop",
                         "1 of 6 students passed, 2 open");
         Files.createDirectory(lab.directory().resolve("out"));
-        lab.dsim(grade + " --html out/marks.html").assertSays(1, "10 runs reused");
+        lab.dsim(grade + " --html out/marks.html").assertSays(1);
         lab.dsim("run out/marks-bob.yaml").assertSays(1, "decided 2");
         lab.dsim("grade s.yaml ada --seeds 1..2").assertSays(0);
     }
