@@ -11,6 +11,7 @@ import math
 import os
 import random
 import runpy
+import signal
 import sys
 import traceback
 from collections.abc import Iterable, Iterator
@@ -264,6 +265,8 @@ def _call(file: str, run: Run) -> tuple[int, str]:
 
 
 def main() -> None:
+    if signal.getsignal(signal.SIGINT) is signal.default_int_handler:
+        signal.signal(signal.SIGINT, signal.SIG_DFL)  # Ctrl-C must not look like an exception of the checker
     directory = os.path.dirname(__file__)
     with open(os.path.join(directory, "run.json"), encoding="utf-8") as data:
         with open(os.path.join(directory, "data"), "rb") as content:

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -57,6 +58,7 @@ public final class Grading {
     private final Journal journal;
     private final Ticker clock;
     private final TraceSink events;
+    private final BooleanSupplier isInterrupted;
     private final Consumer<String> remarks;
 
     /// The runs that this grading has made or counted as reused, by their keys and seeds.
@@ -67,8 +69,16 @@ public final class Grading {
     /// Creates a grading.
     ///
     /// @param events sees all events; may stop a run
+    /// @param isInterrupted whether the user has stopped the command
     /// @param remarks receives a sentence on each folder whose seeds take longer than one run may
-    public Grading(Plan plan, Journal journal, Ticker clock, TraceSink events, Consumer<String> remarks) {
+    public Grading(
+            Plan plan,
+            Journal journal,
+            Ticker clock,
+            TraceSink events,
+            BooleanSupplier isInterrupted,
+            Consumer<String> remarks) {
+        this.isInterrupted = isInterrupted;
         this.remarks = remarks;
         this.plan = plan;
         this.journal = journal;
@@ -300,7 +310,11 @@ public final class Grading {
         return kept.flatMap(summary -> journal.details(key, seed).map(json -> RunDetails.parse(summary, json)));
     }
 
+    /// Ctrl-C also reaches the programs and checkers, so a run that ends after it is not kept.
     private synchronized GradedRun keep(String key, GradedRun run) {
+        if (isInterrupted.getAsBoolean()) {
+            throw new RunStoppedException("interrupted");
+        }
         try {
             journal.keep(key, run.summary(), RunDetails.json(run));
             return run;

@@ -11,4 +11,8 @@ public class DisturbedException extends ProgramException {
     public DisturbedException(String message) {
         super(message);
     }
+
+    public DisturbedException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

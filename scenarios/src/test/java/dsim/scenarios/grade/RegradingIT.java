@@ -173,4 +173,27 @@ class RegradingIT {
 
         assertThat(read("m.csv")).isEqualTo(marks);
     }
+
+    /// The checker gets the signal in the second seed of the first command. After the program's exception, an
+    /// ordinary error of the checker would count as a failure.
+    @ParameterizedTest
+    @ValueSource(strings = {"SIGINT", "SIGKILL"})
+    void continuesAfterASignalHasEndedAChecker(String signal) throws IOException, InterruptedException {
+        lab.write("kim/a.py", "time.sleep(0.5); 1 / 0");
+        lab.write("judge.py", """
+            import signal
+            def check(run):
+                calls = len(os.listdir(run.nodes[0]))
+                os.mkdir(os.path.join(run.nodes[0], str(calls)))
+                if calls == 1:
+                    signal.raise_signal(signal.%s)
+            """.formatted(signal));
+        Files.createDirectory(lab.directory().resolve("p"));
+        String sweep = "sweep s.yaml --seeds 2 --jobs 1 --set nodes.p.folder=kim";
+
+        assertThat(Program.process(lab.directory(), sweep.split(" ", -1)).waitFor())
+                .isEqualTo(2);
+
+        lab.dsim(sweep).assertSays(1, "1 of 2 runs are reused");
+    }
 }

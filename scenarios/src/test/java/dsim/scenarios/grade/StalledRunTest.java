@@ -59,7 +59,7 @@ class StalledRunTest {
                 Optional.empty());
         Grading.Plan plan = new Grading.Plan(ImmutableList.of(Seed.of(1)), false, Duration.ofHours(1));
         try (Journal journal = Journal.open(directory.resolve("runs"), new Build("1", "1"), ImmutableList.of(), true)) {
-            Grading grading = new Grading(plan, journal, Ticker.systemTicker(), this::stallOnce, _ -> {});
+            Grading grading = new Grading(plan, journal, Ticker.systemTicker(), this::stallOnce, () -> false, _ -> {});
 
             assertThrows(StalledException.class, () -> grading.markReference(work, VARIATIONS));
             hasStalled = false;

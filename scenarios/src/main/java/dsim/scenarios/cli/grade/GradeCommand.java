@@ -135,7 +135,8 @@ public final class GradeCommand implements Callable<Integer> {
         Scenario scenario = students.getFirst().draft().compile().orElseThrow();
         requireLanguages(scenario);
         JournalPlace place = JournalPlace.open(console, "grade-" + scenario.name(), choiceOfRuns(), fresh);
-        return place.during(() -> grade(scenario.name(), plan, reader, students, solution, place));
+        return place.during(
+                console, interruption -> grade(scenario.name(), plan, reader, students, solution, place, interruption));
     }
 
     /// The words that choose the runs. A command with the same words continues an interrupted one.
@@ -159,7 +160,8 @@ public final class GradeCommand implements Callable<Integer> {
             StudentFolders reader,
             List<Submission> students,
             Optional<Submission> solution,
-            JournalPlace place) {
+            JournalPlace place,
+            Interruption interruption) {
         ImmutableSet<Variation> wanted = search.varies() ? ImmutableSet.copyOf(Variation.values()) : ImmutableSet.of();
         int jobCount = students.stream()
                 .flatMap(student -> student.varied(wanted).compile().stream())
@@ -167,11 +169,12 @@ public final class GradeCommand implements Callable<Integer> {
                 .min()
                 .orElse(1);
         ProgressLine progress = ProgressLine.ticking(console, "students").begin(students.size());
-        try (Interruption interruption = new Interruption(console)) {
-            Grading grading = new Grading(plan, place.journal(), console.clock(), interruption, remark -> {
-                progress.clear();
-                console.report(remark + "; Ctrl-C prints the finished rows");
-            });
+        try {
+            Grading grading = new Grading(
+                    plan, place.journal(), console.clock(), interruption, interruption::isWanted, remark -> {
+                        progress.clear();
+                        console.report(remark + "; Ctrl-C prints the finished rows");
+                    });
             Optional<Mark> marked = solution.flatMap(teachers -> grading.markReference(teachers, wanted));
             Optional<Mark> ofSolution = interruption.isWanted() ? Optional.empty() : marked;
             ImmutableSet<Variation> fair =

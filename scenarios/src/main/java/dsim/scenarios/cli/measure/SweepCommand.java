@@ -282,45 +282,44 @@ public final class SweepCommand implements Callable<Integer> {
     private int execute(SweepPlan plan, ProgressLine progress) throws InterruptedException {
         JournalPlace place =
                 JournalPlace.open(console, plan.points().getFirst().scenario().name(), arguments(), fresh);
-        return place.during(() -> execute(plan, place.journal(), place.path(), progress));
+        return place.during(
+                console, interruption -> execute(plan, place.journal(), place.path(), progress, interruption));
     }
 
-    private int execute(SweepPlan plan, Journal journal, Path path, ProgressLine progress) throws InterruptedException {
+    private int execute(SweepPlan plan, Journal journal, Path path, ProgressLine progress, Interruption interruption)
+            throws InterruptedException {
         SweepResult result;
-        try (Interruption interruption = new Interruption(console)) {
-            long kept = plan.target().isPresent()
-                    ? 0
-                    : journal.count(plan.points().stream().map(point -> point.keyIn(journal)), plan.seeds());
-            if (kept > 0) {
-                console.report(
-                        kept + " of " + plan.runs() + " runs are reused from " + path + "; --fresh repeats them");
-            }
-            try (RunExecutor runs =
-                    options.executor().open(console, plan.points().getFirst().scenario(), interruption)) {
-                progress.begin(plan.runs());
-                result = SweepRun.of(plan, runs, journal, new SweepRun.Watch(interruption::isWanted, progress::step));
-            }
-            SweepPoint first = plan.points().getFirst();
-            SweepReport report = new SweepReport(
-                    result,
-                    changed.get().facts(first.values()),
-                    !vary.isEmpty() || changed.get().varies(),
-                    this::again);
-            Document document = untested.addTo(
-                    idle.addTo(report.edits(changed.get().request().allEdits()).document()));
-            document = OldBehaviour.of(changed.get().at(first.values()), first.scenario())
-                    .map(old -> Answer.of(old.sentences().toArray(String[]::new)))
-                    .map(document::with)
-                    .orElse(document);
-            progress.close();
-            print(document, result, path);
-            Optional<String> unknown = result.isComplete() ? result.unknownPart() : Optional.empty();
-            if (unknown.isPresent()) { // after the report, so that a slip does not cost the other results
-                console.report("measure: " + unknown.get());
-                return document.status() == Status.FAIL ? ExitCode.of(Status.FAIL) : ExitCode.USAGE;
-            }
-            return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
+        long kept = plan.target().isPresent()
+                ? 0
+                : journal.count(plan.points().stream().map(point -> point.keyIn(journal)), plan.seeds());
+        if (kept > 0) {
+            console.report(kept + " of " + plan.runs() + " runs are reused from " + path + "; --fresh repeats them");
         }
+        try (RunExecutor runs =
+                options.executor().open(console, plan.points().getFirst().scenario(), interruption)) {
+            progress.begin(plan.runs());
+            result = SweepRun.of(plan, runs, journal, new SweepRun.Watch(interruption::isWanted, progress::step));
+        }
+        SweepPoint first = plan.points().getFirst();
+        SweepReport report = new SweepReport(
+                result,
+                changed.get().facts(first.values()),
+                !vary.isEmpty() || changed.get().varies(),
+                this::again);
+        Document document = untested.addTo(
+                idle.addTo(report.edits(changed.get().request().allEdits()).document()));
+        document = OldBehaviour.of(changed.get().at(first.values()), first.scenario())
+                .map(old -> Answer.of(old.sentences().toArray(String[]::new)))
+                .map(document::with)
+                .orElse(document);
+        progress.close();
+        print(document, result, path);
+        Optional<String> unknown = result.isComplete() ? result.unknownPart() : Optional.empty();
+        if (unknown.isPresent()) { // after the report, so that a slip does not cost the other results
+            console.report("measure: " + unknown.get());
+            return document.status() == Status.FAIL ? ExitCode.of(Status.FAIL) : ExitCode.USAGE;
+        }
+        return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
     }
 
     private void print(Document document, SweepResult result, Path path) {

@@ -2,6 +2,7 @@ package dsim.scenarios.cli.output;
 
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.program.DisturbedException;
 import dsim.scenarios.run.cluster.ClusterException;
 import dsim.scenarios.storage.Build;
@@ -47,23 +48,31 @@ public record JournalPlace(Path path, Journal journal) {
 
     /// The work of a command, which returns its exit code.
     public interface Work {
-        int execute() throws InterruptedException;
+        int execute(Interruption interruption) throws InterruptedException;
     }
 
     /// Executes a command, and closes the journal. The command can be continued if the user, the machine or a cluster
     /// has cut it short. Any other end finishes it, even an error.
-    public int during(Work work) throws InterruptedException {
-        try (journal) {
+    public int during(Console console, Work work) throws InterruptedException {
+        try (Interruption interruption = new Interruption(console);
+                journal) {
             int exitCode;
             try {
-                exitCode = work.execute();
-            } catch (DisturbedException | ClusterException | UncheckedIOException e) {
-                throw e;
+                exitCode = work.execute(interruption);
             } catch (RuntimeException e) {
-                journal.finish();
+                if (interruption.isWanted()) { // Ctrl-C also reaches the programs and checkers
+                    console.report(
+                            "interrupted; finished runs are kept in " + path + "; run the same command to continue");
+                    return ExitCode.INTERRUPTED;
+                }
+                if (!(e instanceof DisturbedException
+                        || e instanceof ClusterException
+                        || e instanceof UncheckedIOException)) {
+                    journal.finish();
+                }
                 throw e;
             }
-            if (exitCode != ExitCode.INTERRUPTED) {
+            if (!interruption.isWanted()) {
                 journal.finish();
             }
             return exitCode;

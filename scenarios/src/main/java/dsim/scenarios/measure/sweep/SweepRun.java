@@ -165,6 +165,9 @@ public final class SweepRun {
     }
 
     private void onFinished(Batch batch, ImmutableList<RunSummary> finished) {
+        if (watch.isOver().getAsBoolean() && batch.progress().point.scenario().hasPrograms()) {
+            return; // Ctrl-C also reaches the programs and checkers, and may have changed these results
+        }
         for (int i = 0; i < finished.size(); i++) {
             try {
                 journal.keep(batch.progress().key, finished.get(i), ImmutableMap.of());

@@ -12,6 +12,7 @@ import dsim.actor.Address;
 import dsim.fault.FaultReport;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.DisturbedException;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Message;
 import dsim.scenarios.program.process.ProcessorLimit;
@@ -31,6 +32,9 @@ record CheckerProcess(Checker<?> checker, Path directory) {
 
     private static final String SCRIPT = "call_checker.py";
     private static final int SECONDS_MAX = 60;
+
+    /// Java adds the number of a signal to this status if the signal has ended a process.
+    private static final int SIGNALLED = 128;
 
     /// Calls the checker.
     ///
@@ -66,7 +70,10 @@ record CheckerProcess(Checker<?> checker, Path directory) {
             }
             int status = execute();
             Path answer = directory.resolve("answer");
-            if (!Files.exists(answer)) {
+            if (status > SIGNALLED) {
+                throw new DisturbedException("the checker " + checker.file() + " was ended by signal "
+                        + (status - SIGNALLED) + ", so the run has no result");
+            } else if (!Files.exists(answer)) {
                 throw broken("ended with status " + status + " before check(run) had returned");
             } else if (status != 0) {
                 throw broken(Files.readString(answer));
