@@ -26,6 +26,7 @@ _SYSTEM = ("/etc/", "/usr/share/", "/usr/lib/", "/usr/local/share/", os.path.exp
 _MEMORY_ADDRESS = re.compile(r"(?<= at 0x)[0-9a-f]{9,}")
 _MEMORY_LIMITS = {kind: resource.getrlimit(kind) for kind in (resource.RLIMIT_AS, resource.RLIMIT_DATA)}
 """The limits of the real machine. A program may set lower ones for itself."""
+_PROBE_BYTES = 64 << 20
 
 folder = ""
 """The working directory at the start."""
@@ -119,8 +120,15 @@ def shortage_of_fork(error: OSError) -> str:
 
 
 def _lacks_memory(error: BaseException) -> bool:
+    """A program may raise the error itself, or ask for an absurd size. So a modest allocation has to fail too."""
     is_of_memory = isinstance(error, MemoryError) or (isinstance(error, OSError) and error.errno == errno.ENOMEM)
-    return is_of_memory and all(resource.getrlimit(kind) == limit for kind, limit in _MEMORY_LIMITS.items())
+    if not is_of_memory or any(resource.getrlimit(kind) != limit for kind, limit in _MEMORY_LIMITS.items()):
+        return False
+    try:
+        bytes(_PROBE_BYTES)
+    except MemoryError:
+        return True
+    return False
 
 
 def refusal(call: str) -> Callable[..., NoReturn]:

@@ -108,6 +108,10 @@ public interface Programs extends AutoCloseable {
     /// processes have ended.
     void requireNoShortage();
 
+    /// Throws a [DisturbedException] if the real disk is almost full, or takes no further file. Call it before you
+    /// accept a run that has not passed, since a program may have caught the error of the disk.
+    void requireRoom();
+
     /// Called after the run.
     Findings findings();
 

@@ -1,6 +1,7 @@
 package dsim.scenarios.program;
 
 import com.google.common.base.Throwables;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,14 +41,21 @@ public enum Shortage {
                 .findFirst();
     }
 
-    /// Throws the [#exception] of a shortage if a failure of dsim's own work, or one of its causes, reports one.
+    /// Throws the [#exception] of a shortage if an [IOException] or an [OutOfMemoryError] in a causal chain reports
+    /// one. Other exceptions do not count, because they may quote a program or a checker.
     public static void ruleOut(Throwable failure) {
         for (Throwable cause : Throwables.getCausalChain(failure)) {
-            Optional<Shortage> shortage = in(String.valueOf(cause.getMessage()));
-            if (shortage.isPresent()) {
-                throw shortage.get().exception();
+            if (cause instanceof IOException || cause instanceof OutOfMemoryError) {
+                ruleOut(String.valueOf(cause.getMessage()));
             }
         }
+    }
+
+    /// Throws the [#exception] of a shortage if an error message of dsim's own code reports one.
+    public static void ruleOut(String message) {
+        in(message).ifPresent(shortage -> {
+            throw shortage.exception();
+        });
     }
 
     /// The exception that ends a run.

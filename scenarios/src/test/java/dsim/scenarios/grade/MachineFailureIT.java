@@ -23,7 +23,7 @@ class MachineFailureIT {
 
     private static final String GRADE = "grade s.yaml class --seeds 1 --no-variations --csv m.csv";
     private static final String RIGHT = "time.sleep(1)\nprint('ready')";
-    private static final String GREEDY = "time.sleep(1)\nbytearray(1 << 60)\nprint('ready')";
+    private static final String GREEDY = "time.sleep(1)\nthreading.stack_size(1 << 60)\nthreading.Thread().start()";
 
     private PythonLab lab;
 
@@ -75,6 +75,9 @@ class MachineFailureIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "bytearray(1 << 60)",
+                "raise MemoryError('cache full')",
+                "print('No space left on device'); raise OSError(28, 'No space left on device')",
                 "open('big', 'wb').truncate(2 << 30)",
                 "print('Cannot allocate memory'); raise RuntimeError(\"can't start new thread\")",
                 "import resource\nresource.setrlimit(resource.RLIMIT_AS, (1 << 40, 1 << 40))\nbytearray(1 << 41)"
@@ -127,5 +130,14 @@ class MachineFailureIT {
 
         assertThat(grade.waitFor()).isZero();
         assertThat(results()).isEqualTo(Map.of("ada", "passed", "bob", "passed"));
+    }
+
+    @Test
+    void findsNoShortageInTheWordsOfAChecker() throws IOException {
+        lab.write("a.py", "print('[Errno 11] Resource temporarily unavailable')");
+        lab.write("judge.py", "def check(run):\n    int(run.lines[0].text)");
+
+        lab.run("nodes: {p: {python: a.py}}\nexpect: [{finally: {checker: judge.py}}]")
+                .assertSays(2, "raised ValueError");
     }
 }

@@ -113,6 +113,11 @@ public final class ProcessPrograms implements Programs {
     }
 
     @Override
+    public void requireRoom() {
+        run.shortages().requireRoom();
+    }
+
+    @Override
     public Findings findings() {
         ImmutableList<String> idle = run.idleRules().warnings();
         ImmutableList.Builder<String> warnings =

@@ -19,8 +19,8 @@ final class ShortageWatch {
     /// A disk with less room counts as full. A file system may refuse a write before its last block is used.
     private static final long FULL_BYTES = 64 << 10;
 
-    /// The largest file of the simulated machine.
-    private static final long FILE_BYTES_MAX = 1 << 30;
+    /// The room that a disk needs for a failure to count. A program may have removed the file that did not fit.
+    private static final long ROOM_BYTES = 16 << 20;
 
     /// How often any run has found the disk full. That run then frees its files, perhaps before others have looked.
     private static final AtomicLong FULL_DISKS = new AtomicLong();
@@ -52,13 +52,12 @@ final class ShortageWatch {
         found = found.or(() -> Optional.of(shortage));
     }
 
-    /// Reads a line or an exception of a program, which may have removed its incomplete file within the same step. A
-    /// program can say anything, so its words count only if the disk has no room for another file of the largest size.
-    void onWords(String text) {
-        boolean isOfDisk = text.contains("No space left on device") || text.contains("Disk quota exceeded");
-        if (isOfDisk && (hasLessThan(FILE_BYTES_MAX) || !takesFile())) {
-            note(Shortage.DISK);
+    /// Probes the disk, which costs too much for each step. Then continues as [#requireNone].
+    void requireRoom() {
+        if (hasLessThan(ROOM_BYTES) || !takesFile()) {
+            FULL_DISKS.incrementAndGet();
         }
+        requireNone();
     }
 
     /// Notes that a process has ended without a word.
@@ -76,7 +75,8 @@ final class ShortageWatch {
     /// A quota or a lack of inodes does not show in the free space.
     private boolean takesFile() {
         try {
-            Files.write(directory.toPath().resolve("room"), new byte[(int) FULL_BYTES]);
+            Path probe = Files.createTempFile(directory.toPath(), "probe", "");
+            Files.delete(Files.write(probe, new byte[(int) FULL_BYTES]));
             return true;
         } catch (IOException _) {
             return false;
