@@ -61,8 +61,9 @@ public record ClassGrading(Grading grading, ImmutableSet<Variation> variations, 
 
     /// The disturbance that has cut the grading short; empty if the marks are complete.
     ///
-    /// A student who is disturbed even alone may just be greedy. But the machine is to blame if it fails most students,
-    /// or if it cannot repeat a run that it has completed before.
+    /// A student who is disturbed even alone may just be greedy. But the machine is to blame if it fails several
+    /// students
+    /// who are the majority, or if it cannot repeat a run that it has completed before.
     ///
     /// @param marks the marks of the reference solution and of the students
     public Optional<ProgramException> cutShortBy(List<Mark> marks) {
@@ -73,12 +74,12 @@ public record ClassGrading(Grading grading, ImmutableSet<Variation> variations, 
         if (disturbed.isEmpty()) {
             return Optional.empty();
         }
-        boolean isMachineSound = 2 * disturbed.size() <= started.size()
+        boolean isMachineSound = (disturbed.size() == 1 || 2 * disturbed.size() <= started.size())
                 && started.stream()
                         .filter(mark -> !mark.runs().isEmpty())
                         .min(Comparator.comparing(Mark::result))
                         .map(grading::canRepeat)
-                        .orElse(false);
+                        .orElse(true);
         return isMachineSound ? Optional.empty() : disturbed.getFirst().obstacle();
     }
 }

@@ -140,4 +140,13 @@ class MachineFailureIT {
         lab.run("nodes: {p: {python: a.py}}\nexpect: [{finally: {checker: judge.py}}]")
                 .assertSays(2, "raised ValueError");
     }
+
+    @Test
+    void givesAGreedyStudentWhoIsGradedAloneAnOpenRow() throws IOException {
+        lab.write("class/bob/a.py", GREEDY);
+
+        lab.dsim(GRADE.replace("class", "class/bob")).assertSays(5);
+
+        assertThat(results()).isEqualTo(Map.of("bob", "open"));
+    }
 }
