@@ -196,4 +196,25 @@ class RegradingIT {
 
         lab.dsim(sweep).assertSays(1, "1 of 2 runs are reused");
     }
+
+    @Test
+    void letsACheckerAppendToItsLog() throws IOException {
+        judge("open('judge.log', 'a').write('x')");
+
+        lab.dsim(GRADE).assertSays(0);
+
+        assertThat(read("judge.log")).isEqualTo("x");
+    }
+
+    /// The checker appends in place of dsim, which prints its progress only after some seconds.
+    @Test
+    void ignoresTheFileBehindItsOwnOutput() throws IOException, InterruptedException {
+        judge("open('out.txt', 'a').write('x')");
+
+        Process grade = Program.builder(lab.directory(), GRADE.split(" ", -1))
+                .redirectOutput(lab.directory().resolve("out.txt").toFile())
+                .start();
+
+        assertThat(grade.waitFor()).isZero();
+    }
 }

@@ -48,13 +48,17 @@ public final class Program implements AutoCloseable {
 
     /** Runs a command of dsim, with separate output and errors. Signals that the parent ignores have their default effect. */
     public static Process process(Path directory, String... args) throws IOException {
+        return builder(directory, args).start();
+    }
+
+    /// Prepares the command of [#process], so that a test can redirect its output.
+    public static ProcessBuilder builder(Path directory, String... args) throws IOException {
         return new ProcessBuilder(ImmutableList.<String>builder()
                         .addAll(OS.LINUX.isCurrentOs() ? List.of("env", "--default-signal=INT") : List.of())
                         .addAll(ChildJvm.command())
                         .add(args)
                         .build())
-                .directory(directory.toFile())
-                .start();
+                .directory(directory.toFile());
     }
 
     /**

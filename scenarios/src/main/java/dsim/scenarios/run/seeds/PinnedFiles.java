@@ -1,13 +1,19 @@
 package dsim.scenarios.run.seeds;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.DisturbedException;
 import dsim.scenarios.program.process.ProgramVersion;
 import dsim.sim.socket.ProgramException;
+import java.io.IOException;
 import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The files of a scenario's programs and checkers, as they were before its first run. Results of different versions
 /// must not be mixed, so a [Judgement] is refused after a change.
@@ -27,24 +33,49 @@ public record PinnedFiles(long seed, ImmutableSortedMap<String, String> hashes) 
                 .orElse(NONE);
     }
 
-    /// Describes the first change since the files were pinned; empty if there is none.
+    /// Describes the first change since the files were pinned; empty if there is none. Logs may change: files
+    /// named `*.log`, and the files to which dsim's own output is redirected.
     public Optional<String> changeIn(Scenario scenario) {
         if (hashes.isEmpty()) {
             return Optional.empty();
         }
         try {
-            return ProgramVersion.changes(hashes, of(scenario.withSeed(Seed.of(seed))).hashes).stream()
+            Scenario pinned = scenario.withSeed(Seed.of(seed));
+            Map<String, String> now = of(pinned).hashes;
+            if (now.equals(hashes)) {
+                return Optional.empty();
+            }
+            Set<String> logs = Maps.filterValues(ProgramVersion.filesOf(pinned, Set.of()), PinnedFiles::isLog)
+                    .keySet();
+            return ProgramVersion.changes(
+                            Maps.filterKeys(hashes, file -> !logs.contains(file)),
+                            Maps.filterKeys(now, file -> !logs.contains(file)))
+                    .stream()
                     .findFirst();
         } catch (ProgramException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
+    /// A file has a hash as soon as a program mentions its name, even if the program only writes it.
+    private static boolean isLog(Path file) {
+        return file.toString().endsWith(".log") || isBehind("/dev/stdout", file) || isBehind("/dev/stderr", file);
+    }
+
+    private static boolean isBehind(String stream, Path file) {
+        try {
+            return Files.isSameFile(Path.of(stream), file);
+        } catch (IOException _) {
+            return false; // the stream is closed, or this system has no such name for it
+        }
+    }
+
     /// Throws a [DisturbedException] if a file has changed.
     void requireUnchanged(Scenario scenario) {
         changeIn(scenario).ifPresent(change -> {
-            throw new DisturbedException("the files of the programs or checkers have changed during the runs: " + change
-                    + ". Start the command again");
+            throw new DisturbedException(
+                    "the files of the programs or checkers have changed during the runs: " + change
+                            + ". Start the command again. If that file is a log, move it out of the folder, or end its name with .log");
         });
     }
 }
