@@ -92,8 +92,10 @@ class FeedbackIT {
                 .group(1)
                 .replaceAll("&#39;|'", "\"");
         Path home = lab.directory().resolve("class/kim");
-        Files.copy(lab.directory().resolve("lab/s.yaml"), home.resolve("s.yaml"));
-        Files.copy(lab.directory().resolve("lab/judge.py"), home.resolve("judge.py"));
+        Path copy = Files.createDirectory(home.resolve("lab"));
+        Files.copy(lab.directory().resolve("lab/s.yaml"), copy.resolve("s.yaml"));
+        Files.copy(lab.directory().resolve("lab/judge.py"), copy.resolve("judge.py"));
+        lab.write("class/kim/judge.py", "# the student's own file of that name");
 
         Shell.Said said = Shell.in(home)
                 .run(Splitter.onPattern(" (?=(?:[^\"]*\"[^\"]*\")*[^\"]*$)")
@@ -113,5 +115,6 @@ class FeedbackIT {
         lab.dsim(GRADE + " --class class.csv").assertSays(1);
 
         assertThat(read("m-kim.yaml").startsWith("#")).isEqualTo(isWarned);
+        assertThat(read("m-kim.html").contains("its result may differ")).isEqualTo(isWarned);
     }
 }

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The lab as a student has it at home: the teacher's files, copied into the student's own folder. It knows nothing of
-/// the teacher's options and class list, so a command for the student has to repeat their public values.
+/// The lab as a student has it at home: the teacher's files, in a [#FOLDER] of their own within the student's folder.
+/// It knows nothing of the teacher's options and class list, so a command for the student has to repeat their public
+/// values.
 ///
 /// @param scenario the real path of the scenario file
 /// @param usedFiles the other files that the scenario reads, such as those of `use`
@@ -31,6 +32,9 @@ record LabCopy(
         Optional<ScenarioDraft> asWritten,
         Optional<Tree.Mapping> resolved,
         boolean needsReference) {
+
+    /// Keeps the teacher's files apart from the student's files, which may have the same names.
+    static final String FOLDER = "lab";
 
     /// The arguments of dsim that grade the working directory with one seed.
     ///
@@ -51,7 +55,7 @@ record LabCopy(
             }
         }
         ImmutableList.Builder<String> words = ImmutableList.builder();
-        words.add("grade", String.valueOf(scenario.getFileName()), ".", "--seeds", seed + ".." + seed);
+        words.add("grade", FOLDER + "/" + scenario.getFileName(), ".", "--seeds", seed + ".." + seed);
         settings.forEach(setting -> words.add("--set", setting));
         return words.build();
     }

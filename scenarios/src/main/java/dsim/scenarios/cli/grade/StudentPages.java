@@ -55,6 +55,9 @@ record StudentPages(
     private static final String OMISSION =
             "The teacher's private values are left out of this scenario, so its run may differ from the graded run.";
 
+    private static final String OMISSION_IN_COMMAND =
+            "The command leaves out the teacher's private values, so its result may differ from your mark.";
+
     /// The files of a student.
     ///
     /// @param name the file name of the page, without its directory
@@ -96,8 +99,10 @@ record StudentPages(
                                 "",
                                 "Files that you need",
                                 ImmutableList.of(
-                                        "To repeat this result, copy " + WordList.of(lab.files(student))
-                                                + " from the lab into the folder of your program. Run the command below in that folder.")));
+                                        "To repeat this result, create the folder '" + LabCopy.FOLDER
+                                                + "' in the folder of your program. Copy "
+                                                + WordList.of(lab.files(student))
+                                                + " from the lab into the new folder. Then run the command below in the folder of your program.")));
                 next.add(Invocation.byName()
                         .with(Iterables.concat(lab.arguments(student, view, seed, report.leftOut()), options)));
                 ScenarioDraft whole = student.varied(
@@ -125,6 +130,7 @@ record StudentPages(
             files.put(scenario, mayDiffer ? "# " + OMISSION + "\n" + text : text);
             if (mayDiffer) {
                 sections.add(sections.size() - 1, new Paragraphs("", "", ImmutableList.of(OMISSION)));
+                sections.add(new Paragraphs("", "", ImmutableList.of(OMISSION_IN_COMMAND)));
             }
         });
         files.put(
