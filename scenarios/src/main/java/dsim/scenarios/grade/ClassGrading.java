@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /// Marks a class, so that no mark depends on the machine, on another student, or on a file that has changed since.
 ///
@@ -30,15 +31,19 @@ public record ClassGrading(Grading grading, ImmutableSet<Variation> variations, 
 
     /// The marks in the order of the students. After an interruption, some are missing.
     ///
+    /// @param readAgain reads the folder of a student again, since a missing file may have arrived
     /// @param onMarked called once for each student, from the calling thread
-    public List<Mark> marks(List<Submission> students, int jobs, Runnable onMarked) {
+    public List<Mark> marks(
+            List<Submission> students, UnaryOperator<Submission> readAgain, int jobs, Runnable onMarked) {
         List<Attempt> attempts = WorkerPool.inOrder(jobs, students, isInterrupted, this::attempt, onMarked);
         List<Mark> marks = new ArrayList<>();
         for (Attempt first : attempts) {
-            if (!first.mark.isDisturbed() && !first.isOutdated()) {
+            Submission before = first.mark.submission();
+            Submission now = before.lack().isPresent() ? readAgain.apply(before) : before;
+            if (now.lack().equals(before.lack()) && !first.mark.isDisturbed() && !first.isOutdated()) {
                 marks.add(first.mark);
             } else if (!isInterrupted.getAsBoolean()) {
-                attempt(first.mark.submission()).ifPresent(second -> marks.add(second.mark));
+                attempt(now).ifPresent(second -> marks.add(second.mark));
             }
         }
         return marks;

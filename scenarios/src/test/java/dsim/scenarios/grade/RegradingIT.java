@@ -217,4 +217,13 @@ class RegradingIT {
 
         assertThat(grade.waitFor()).isZero();
     }
+
+    /// The checker hands in for Ada, while Kim is judged.
+    @Test
+    void marksAFileThatArrivesMeanwhile() throws IOException {
+        Files.createDirectory(lab.directory().resolve("ada"));
+        judge("pathlib.Path('ad' + 'a', 'a.' + 'py').write_text('print(42)')");
+
+        lab.dsim("grade s.yaml ada kim --seeds 1 --no-variations --jobs 1").assertSays(0, "2 of 2 students passed");
+    }
 }

@@ -180,7 +180,7 @@ public final class GradeCommand implements Callable<Integer> {
             ImmutableSet<Variation> fair =
                     ofSolution.map(GradeCommand::variationsOf).orElse(wanted);
             ClassGrading ofClass = new ClassGrading(grading, fair, interruption::isWanted);
-            List<Mark> marks = ofClass.marks(students, jobCount, progress::step);
+            List<Mark> marks = ofClass.marks(students, reader::readAgain, jobCount, progress::step);
             List<Mark> withSolution =
                     Stream.concat(ofSolution.stream(), marks.stream()).toList();
             Optional<ProgramException> cut = ofClass.cutShortBy(withSolution);

@@ -114,6 +114,13 @@ final class StudentFolders {
                 .toList();
     }
 
+    /// The present work of a student; the given work if the student has no folder now.
+    Submission readAgain(Submission student) {
+        boolean hasFolder =
+                student.hasFolder() && Files.exists(console.directory().resolve(student.folder()));
+        return hasFolder ? read(student.student(), Path.of(student.folder())) : student;
+    }
+
     /// The parts of the scenario that a student with a folder may see.
     StudentView viewOf(Submission student) {
         return Objects.requireNonNull(views.get(student.student()));
