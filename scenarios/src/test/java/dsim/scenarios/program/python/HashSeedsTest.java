@@ -86,7 +86,8 @@ class HashSeedsTest {
         assertThrows(ProgramException.class, () -> HashMemory.requireOneRun(101, 2400L << 20));
     }
 
-    /// Twenty nodes were measured at 814 MiB in four parallel runs. Of 1,000 MiB, only 750 are usable.
+    /// By the estimate, twenty nodes need 680 MiB in three parallel runs, and 840 MiB in four.
+    /// Of 1,000 MiB, only 750 are usable.
     @Test
     void allowsOnlyTheJobsThatFit() {
         assertThat(HashMemory.jobsMax(20, 1000L << 20)).isEqualTo(3);
