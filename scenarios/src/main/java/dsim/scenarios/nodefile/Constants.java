@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,11 +17,13 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /// Decides whether the value of a static field can change. All nodes and all runs share that value.
 ///
-/// A value is constant if its type allows no change, or if its initializer creates nothing that can change.
+/// A value is constant if its type allows no change, if it is an unchangeable copy of such values, or if its
+/// initializer creates nothing that can change.
 final class Constants {
 
     /// The library's types whose objects cannot change.
@@ -30,27 +34,41 @@ final class Constants {
     /// The calls that return a container that cannot change, or a step on the way to such a container.
     private static final Pattern CONSTANT_FACTORY = Pattern.compile("java/util/((List|Set|Map|Optional)"
             + "\\.(of\\w*|copyOf|empty|entry|stream)|Collections\\.(empty|singleton|nCopies)\\w*"
-            + "|stream/\\w+\\.(?!collect|toArray)\\w+)|com/google/common/collect/Immutable.*");
+            + "|stream/\\w+\\.(?!collect|toArray|iterator|spliterator)\\w+)|com/google/common/collect/Immutable.*");
+
+    /// The calls that return an unchangeable copy, whatever their argument is.
+    private static final Pattern COPY =
+            Pattern.compile("java/util/((List|Set|Map)\\.(of|copyOf)|stream/Stream\\.toList)");
+
+    /// The class names in a generic signature.
+    private static final Pattern NAMED_CLASS = Pattern.compile("L[^<;]+");
 
     private final ImmutableMap<String, ClassNode> classes;
 
-    /// The names of the fields that get a value outside of a constructor.
-    private final ImmutableSet<String> changing;
+    /// The fields that get a value outside of the constructors of their own class.
+    private final ImmutableSet<FieldNode> changing;
 
     /// Examines the classes of a file, which are given by their internal names.
     Constants(ImmutableMap<String, ClassNode> classes) {
         this.classes = classes;
         this.changing = classes.values().stream()
-                .flatMap(type -> code(type, /* ofConstructors= */ false))
-                .filter(instruction -> instruction.getOpcode() == Opcodes.PUTFIELD)
-                .map(instruction -> ((FieldInsnNode) instruction).name)
+                .flatMap(type -> type.methods.stream().flatMap(method -> changedIn(type, method)))
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    private static Stream<AbstractInsnNode> code(ClassNode type, boolean ofConstructors) {
-        return type.methods.stream()
-                .filter(method -> method.name.equals("<init>") == ofConstructors)
-                .flatMap(method -> Stream.of(method.instructions.toArray()));
+    private Stream<FieldNode> changedIn(ClassNode type, MethodNode method) {
+        return Stream.of(method.instructions.toArray())
+                .filter(instruction -> instruction.getOpcode() == Opcodes.PUTFIELD)
+                .flatMap(instruction -> fieldOf((FieldInsnNode) instruction).stream())
+                .filter(field -> !(method.name.equals("<init>") && type.fields.contains(field)));
+    }
+
+    /// The declaration of a field, which may be inherited; empty if it is not in the file.
+    private Optional<FieldNode> fieldOf(FieldInsnNode access) {
+        return Stream.iterate(classes.get(access.owner), Objects::nonNull, type -> classes.get(type.superName))
+                .flatMap(type -> type.fields.stream())
+                .filter(field -> field.name.equals(access.name))
+                .findFirst();
     }
 
     /// Whether an assignment in a static initializer stores a constant.
@@ -61,8 +79,32 @@ final class Constants {
                 each = each.getPrevious()) {
             initializer.add(each);
         }
+        boolean usesVariable = initializer.stream().anyMatch(each -> each.getOpcode() == Opcodes.ALOAD);
         return isConstant(Type.getType(assignment.desc), new HashSet<>())
-                || createsOnlyConstants(initializer, new HashSet<>());
+                || (endsWithCopy(initializer) && hasConstantElements(assignment))
+                || (!usesVariable && createsOnlyConstants(initializer, new HashSet<>()));
+    }
+
+    private static boolean endsWithCopy(List<AbstractInsnNode> lastFirst) {
+        return lastFirst.stream()
+                                .filter(each -> each.getOpcode() >= 0)
+                                .findFirst()
+                                .orElse(null)
+                        instanceof MethodInsnNode call
+                && COPY.matcher(call.owner + "." + call.name).matches();
+    }
+
+    /// Whether a field has type arguments, and all of them are constant types.
+    private boolean hasConstantElements(FieldInsnNode assignment) {
+        return fieldOf(assignment)
+                .map(field -> field.signature)
+                .filter(signature -> !signature.contains("["))
+                .filter(signature -> NAMED_CLASS
+                        .matcher(signature)
+                        .results()
+                        .skip(1)
+                        .allMatch(argument -> isConstant(Type.getType(argument.group() + ";"), new HashSet<>())))
+                .isPresent();
     }
 
     /// Whether no object of a type can change.
@@ -86,7 +128,7 @@ final class Constants {
     }
 
     private boolean isFixed(FieldNode field) {
-        return (field.access & Opcodes.ACC_FINAL) != 0 || !changing.contains(field.name);
+        return (field.access & Opcodes.ACC_FINAL) != 0 || !changing.contains(field);
     }
 
     private boolean createsOnlyConstants(List<AbstractInsnNode> code, Set<String> seen) {
@@ -119,7 +161,9 @@ final class Constants {
         return !seen.add(name)
                 || (fields(own).allMatch(this::isFixed)
                         && createsConstant(own.superName, seen)
-                        && createsOnlyConstants(
-                                code(own, /* ofConstructors= */ true).toList(), seen));
+                        && own.methods.stream()
+                                .filter(method -> method.name.equals("<init>"))
+                                .allMatch(
+                                        method -> createsOnlyConstants(List.of(method.instructions.toArray()), seen)));
     }
 }

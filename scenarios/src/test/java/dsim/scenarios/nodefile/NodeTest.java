@@ -358,6 +358,10 @@ class NodeTest {
                 "static int count; public void onStart() { count++; }",
                 "static final List<Integer> LOG = new ArrayList<>();",
                 "static final int[] COUNTS = new int[8];",
+                "static class Counter { int next; } static final Counter IDS = new Counter(); int number = IDS.next++;",
+                "static final Iterator<Integer> IDS = java.util.stream.Stream.iterate(0, i -> i + 1).iterator();",
+                "static final List<int[]> CELLS = List.of(new int[1], new int[1]);",
+                "static final int N; static final List<Integer> SEEN; static { var l = new ArrayList<Integer>(); N = 3; SEEN = l; }",
                 "static final List<List<Integer>> SHARED = List.of(new ArrayList<>());",
                 "enum Counter { ONE; int count; } public void onStart() { Counter.ONE.count++; }",
                 "static class Box { final Set<Integer> ids = new HashSet<>(); } static final Box BOX = new Box();",
@@ -404,6 +408,11 @@ class NodeTest {
                 static final Optional<Path> ABSENT = Optional.empty();
                 static final List<Integer> MANY = List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
                 static final List<Integer> DIGITS = java.util.stream.IntStream.range(0, 10).boxed().toList();
+                static final List<Colour> ALL = List.of(Colour.values());
+                static final List<String> WORDS = List.of("a b".split(" "));
+                static final Set<Colour> EACH = Set.copyOf(EnumSet.allOf(Colour.class));
+                static final Map<String, Integer> TABLE = Map.copyOf(new HashMap<String, Integer>());
+                String text; void rename() { text = "other"; }
                 Random own = new Random(id());
                 Map<String, Integer> ofLibrary = com.google.common.collect.Maps.newHashMap();
                 int hash = EMPTY.hashCode();

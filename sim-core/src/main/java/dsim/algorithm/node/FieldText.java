@@ -140,7 +140,7 @@ final class FieldText {
         if (base == Object.class || base == Record.class) {
             return ofFields(own, depth + 1);
         }
-        return isWhole ? ofLibrary(own, depth) : base.getSimpleName() + "[…]";
+        return isWhole ? ofLibrary(own, depth) : ofFields(own, depth + 1) + " and its " + base.getSimpleName();
     }
 
     private String ofFields(Object owner, int depth) {
