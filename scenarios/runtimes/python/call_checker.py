@@ -6,6 +6,7 @@ then each duty, as Duty.java reads them. If the checker has a defect, it writes 
 
 from __future__ import annotations
 
+import errno
 import json
 import math
 import os
@@ -21,6 +22,7 @@ from typing import Any, BinaryIO, NamedTuple, NoReturn
 TEXT_MAX = 2000
 PASSED, FAILED, OPEN = "PASS", "FAIL", "VACUOUS"
 BROKEN = 3
+DISK_FULL = 4
 
 
 class Line(NamedTuple):
@@ -259,6 +261,8 @@ def _call(file: str, run: Run) -> tuple[int, str]:
     except (AssertionError, _Open) as error:
         return 0, _judged(run, _verdict(error))
     except BaseException as error:
+        if isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT):
+            os._exit(DISK_FULL)  # the answer may not fit either
         where = _place(error)[0]
         return BROKEN, _plain(f"raised {type(error).__name__}: {error}" + (where and f" at {where}"))
     return 0, _judged(run, _Verdict(PASSED))

@@ -2,6 +2,7 @@ package dsim.scenarios.grade;
 
 import com.google.common.collect.ImmutableSet;
 import dsim.scenarios.program.Variation;
+import dsim.scenarios.program.process.ShortageWatch;
 import dsim.scenarios.run.seeds.PinnedFiles;
 import dsim.scenarios.run.seeds.WorkerPool;
 import dsim.sim.socket.ProgramException;
@@ -67,8 +68,8 @@ public record ClassGrading(Grading grading, ImmutableSet<Variation> variations, 
     /// The disturbance that has cut the grading short; empty if the marks are complete.
     ///
     /// A student who is disturbed even alone may just be greedy. But the machine is to blame if it fails several
-    /// students
-    /// who are the majority, or if it cannot repeat a run that it has completed before.
+    /// students who are the majority, if its disk is full without any run, or if it cannot repeat a run that it has
+    /// completed before.
     ///
     /// @param marks the marks of the reference solution and of the students
     public Optional<ProgramException> cutShortBy(List<Mark> marks) {
@@ -80,6 +81,7 @@ public record ClassGrading(Grading grading, ImmutableSet<Variation> variations, 
             return Optional.empty();
         }
         boolean isMachineSound = (disturbed.size() == 1 || 2 * disturbed.size() <= started.size())
+                && ShortageWatch.hasRoomForRun()
                 && started.stream()
                         .filter(mark -> !mark.runs().isEmpty())
                         .min(Comparator.comparing(Mark::result))

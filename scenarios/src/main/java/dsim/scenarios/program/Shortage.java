@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public enum Shortage {
     DISK(
             "disk space",
-            "Make room in the temporary folder and in dsim's cache",
+            "Make room in the temporary folder (usually /tmp) and in dsim's cache (usually ~/.cache/dsim)",
             "No space left on device|Disk quota exceeded"),
     THREADS(
             "threads or processes",

@@ -287,7 +287,10 @@ public final class Journal implements Closeable {
             return hash(text);
         }
         hasPrograms = true;
-        return hash(text + JsonPrinter.line(programs.get().json())) + " " + command;
+        return hash(text
+                        + JsonPrinter.line(programs.get()
+                                .without(ProgramVersion.logsOf(scenario))
+                                .json())) + " " + command;
     }
 
     private static String hash(String text) {

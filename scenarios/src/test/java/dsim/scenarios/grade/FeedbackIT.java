@@ -8,6 +8,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,28 +84,52 @@ class FeedbackIT {
     @Test
     void givesACommandThatFailsInTheStudentsOwnFolder() throws IOException {
         lab.dsim(GRADE + " --class class.csv").assertSays(1);
-        String page = read("m-kim.html");
+
+        repeatAtHome(Map.of("s.yaml", "lab/s.yaml", "judge.py", "lab/judge.py")).assertSays(1, "wrong");
+        assertThat(read("m-kim.html")).contains("s.yaml and judge.py");
+    }
+
+    @Test
+    void givesACommandThatFindsACheckerOfAnotherFolder() throws IOException {
+        lab.write(
+                "common/strict.py",
+                "def check(run):\n    open('strict.log', 'a').write('x')\n    assert False, 'strict'");
+        lab.write("common/strict.log", "");
+
+        lab.dsim(GRADE + " --class class.csv --set expect[0].finally.checker=common/strict.py")
+                .assertSays(1);
+
+        repeatAtHome(Map.of("lab/s.yaml", "lab/s.yaml", "common/strict.py", "common/strict.py"))
+                .assertSays(1, "strict");
+        assertThat(read("m-kim.html"))
+                .contains("Copy lab/s.yaml", "and common/strict.py")
+                .doesNotContain("strict.log");
+    }
+
+    /// Follows the instructions on the page of a student.
+    ///
+    /// @param copies the teacher's files, by their paths in the student's copy of the lab
+    private Shell.Said repeatAtHome(Map<String, String> copies) throws IOException {
         String command = Pattern.compile("(?s)Reproduce.*?(grade [^<\\n]*)")
-                .matcher(page)
+                .matcher(read("m-kim.html"))
                 .results()
                 .findFirst()
                 .orElseThrow()
                 .group(1)
                 .replaceAll("&#39;|'", "\"");
         Path home = lab.directory().resolve("class/kim");
-        Path copy = Files.createDirectory(home.resolve("lab"));
-        Files.copy(lab.directory().resolve("lab/s.yaml"), copy.resolve("s.yaml"));
-        Files.copy(lab.directory().resolve("lab/judge.py"), copy.resolve("judge.py"));
+        for (Map.Entry<String, String> each : copies.entrySet()) {
+            Path copy = home.resolve("lab").resolve(each.getKey());
+            Files.createDirectories(copy.getParent());
+            Files.copy(lab.directory().resolve(each.getValue()), copy);
+        }
         lab.write("class/kim/judge.py", "# the student's own file of that name");
 
-        Shell.Said said = Shell.in(home)
+        return Shell.in(home)
                 .run(Splitter.onPattern(" (?=(?:[^\"]*\"[^\"]*\")*[^\"]*$)")
                         .splitToStream(command)
                         .map(word -> word.replace("\"", ""))
                         .toArray(String[]::new));
-
-        said.assertSays(1, "wrong");
-        assertThat(page).contains("s.yaml and judge.py");
     }
 
     @ParameterizedTest

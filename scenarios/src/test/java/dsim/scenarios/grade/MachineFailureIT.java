@@ -133,6 +133,28 @@ class MachineFailureIT {
     }
 
     @Test
+    void givesOpenRowsToAMajorityWhoseInterpretersCrash() throws IOException {
+        lab.write("class/ada/a.py", "import ctypes\nctypes.string_at(0)");
+        lab.write("class/bob/a.py", "import ctypes\nctypes.string_at(0)");
+
+        lab.dsim(GRADE).assertSays(5);
+
+        assertThat(results()).isEqualTo(Map.of("ada", "open", "bob", "open"));
+    }
+
+    @Test
+    void keepsTheMarksIfTheCheckerMeetsAFullDisk() throws IOException {
+        assumeTrue(Files.exists(Path.of("/dev/full")));
+        lab.dsim(GRADE).assertSays(0);
+        lab.write("s.yaml", "stop: {at: 2s}\nnodes: {p: {python: a.py}}\nexpect: [{finally: {checker: judge.py}}]");
+        lab.write("judge.py", "def check(run):\n    os.write(os.open('/dev/full', os.O_WRONLY), b'x')");
+
+        lab.dsim(GRADE).assertSays(2);
+
+        assertThat(results()).isEqualTo(Map.of("ada", "passed", "bob", "passed"));
+    }
+
+    @Test
     void findsNoShortageInTheWordsOfAChecker() throws IOException {
         lab.write("a.py", "print('[Errno 11] Resource temporarily unavailable')");
         lab.write("judge.py", "def check(run):\n    int(run.lines[0].text)");

@@ -41,6 +41,18 @@ class RegradingIT {
         return Files.readString(lab.directory().resolve(file));
     }
 
+    @Test
+    void saysOfNoUnnamedFolderThatItIsMissing() throws IOException {
+        judge("True");
+        lab.write("ada/a.py", "print(42)");
+        lab.write("class.csv", "folder,name\nkim,Kim\nada,Ada\nzoe,Zoe\n");
+
+        lab.dsim(GRADE + " --class class.csv --csv m.csv").assertSays(0);
+
+        assertThat(new Marks(lab.directory().resolve("m.csv")).columns("result").keySet())
+                .containsExactlyInAnyOrder("kim", "zoe");
+    }
+
     /// The checker computes the name `p`, so no hash covers that file.
     @ParameterizedTest
     @ValueSource(

@@ -21,6 +21,7 @@ import dsim.scenarios.request.Resolver;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.YamlText;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +97,8 @@ final class StudentFolders {
         List<Submission> students = all.stream()
                 .map(folder -> read(haveOwnNames ? nameOf(folder) : folder.toString(), folder))
                 .toList();
-        Set<String> unknown = list.without(Lists.transform(students, Submission::student));
+        Set<String> unknown = list.without(Stream.concat(students.stream().map(Submission::student), namesBeside(all))
+                .toList());
         if (!unknown.isEmpty()) {
             console.report("in the class list, but not among the folders: " + String.join(", ", unknown));
         }
@@ -112,6 +114,22 @@ final class StudentFolders {
         return Stream.concat(
                         students.stream(), unknown.stream().map(name -> usual.withoutFolder(name, list.cellsOf(name))))
                 .toList();
+    }
+
+    /// The names of the folders beside the graded folders. A teacher who names one late student leaves these out on
+    /// purpose, so their students do not lack a folder.
+    private Stream<String> namesBeside(List<Path> folders) {
+        return folders.stream()
+                .map(folder -> console.directory()
+                        .resolve(folder)
+                        .toAbsolutePath()
+                        .normalize()
+                        .resolveSibling("")
+                        .toFile())
+                .distinct()
+                .flatMap(parent -> Stream.ofNullable(parent.listFiles(File::isDirectory)))
+                .flatMap(Stream::of)
+                .map(File::getName);
     }
 
     /// The present work of a student; the given work if the student has no folder now.
@@ -140,7 +158,8 @@ final class StudentFolders {
                 loader.ofTeacher().stream().map(this::real).collect(ImmutableSet.toImmutableSet()),
                 written.draft(),
                 written.definition().flatMap(YamlText::mapping),
-                groups.needsReference(folders, student.groups()));
+                groups.needsReference(folders, student.groups()),
+                this::real);
     }
 
     private Path real(String name) {

@@ -102,7 +102,7 @@ record StudentPages(
                                         "To repeat this result, create the folder '" + LabCopy.FOLDER
                                                 + "' in the folder of your program. Copy "
                                                 + WordList.of(lab.files(student))
-                                                + " from the lab into the new folder. Then run the command below in the folder of your program.")));
+                                                + " from your teacher's files into that folder, and keep their paths. Then run the command below in the folder of your program.")));
                 next.add(Invocation.byName()
                         .with(Iterables.concat(lab.arguments(student, view, seed, report.leftOut()), options)));
                 ScenarioDraft whole = student.varied(

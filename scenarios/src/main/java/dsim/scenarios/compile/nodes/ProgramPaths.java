@@ -96,14 +96,15 @@ public final class ProgramPaths {
         return scenario;
     }
 
+    /// Leaves out the folders of the programs, and replaces the paths of the checkers.
+    public static Tree.Mapping withCheckersAt(Tree.Mapping scenario, UnaryOperator<String> replacement) {
+        all(scenario).forEach(place -> place.set(place.key.equals(FOLDER) ? "." : replacement.apply(place.get())));
+        return scenario;
+    }
+
     /// Removes what differs between users: where the programs and checkers are.
     public static Tree.Mapping withoutDirectories(Tree.Mapping scenario) {
-        all(scenario)
-                .forEach(place -> place.set(
-                        place.key.equals(FOLDER)
-                                ? "."
-                                : place.get().substring(place.get().lastIndexOf('/') + 1)));
-        return scenario;
+        return withCheckersAt(scenario, path -> path.substring(path.lastIndexOf('/') + 1));
     }
 
     /// The folder that each group of programs names, relative to the loader.

@@ -8,8 +8,10 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.MapDifference;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Language;
@@ -17,6 +19,7 @@ import dsim.scenarios.program.TypedLine;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.Payload;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,6 +87,38 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
             throw unreadable(e);
         }
         return files;
+    }
+
+    /// The keys in [#files] of the logs, which grow during a command: the `*.log` files of checkers, and the files to
+    /// which dsim's own output is redirected. A file has a hash as soon as a program mentions its name, even if the
+    /// program only writes it.
+    public static Set<String> logsOf(Scenario scenario) {
+        ImmutableSet<String> groups =
+                scenario.groups().stream().map(Group::name).collect(ImmutableSet.toImmutableSet());
+        return Sets.union(
+                        Maps.filterValues(
+                                        filesOf(scenario, groups),
+                                        file -> file.toString().endsWith(".log"))
+                                .keySet(),
+                        Maps.filterValues(
+                                        filesOf(scenario),
+                                        file -> isBehind("/dev/stdout", file) || isBehind("/dev/stderr", file))
+                                .keySet())
+                .immutableCopy();
+    }
+
+    private static boolean isBehind(String stream, Path file) {
+        try {
+            return Files.isSameFile(Path.of(stream), file);
+        } catch (IOException _) {
+            return false; // the stream is closed, or this system has no such name for it
+        }
+    }
+
+    /// This version without the files that have some keys.
+    public ProgramVersion without(Set<String> keys) {
+        return new ProgramVersion(
+                languages, ImmutableSortedMap.copyOfSorted(Maps.filterKeys(files, key -> !keys.contains(key))));
     }
 
     /// The files that have a hash, and the directories in which programs and checkers run.

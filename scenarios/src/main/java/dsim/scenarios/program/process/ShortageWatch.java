@@ -1,5 +1,7 @@
 package dsim.scenarios.program.process;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dsim.scenarios.program.Shortage;
 import java.io.File;
 import java.io.IOException;
@@ -14,7 +16,7 @@ import java.util.stream.Stream;
 ///
 /// A program may catch the error of a full disk, or meet it in native code. So the disk itself is checked after each
 /// step, in the same way for all languages.
-final class ShortageWatch {
+public final class ShortageWatch {
 
     /// A disk with less room counts as full. A file system may refuse a write before its last block is used.
     private static final long FULL_BYTES = 64 << 10;
@@ -54,10 +56,26 @@ final class ShortageWatch {
 
     /// Probes the disk, which costs too much for each step. Then continues as [#requireNone].
     void requireRoom() {
-        if (hasLessThan(ROOM_BYTES) || !takesFile()) {
+        if (!hasRoom()) {
             FULL_DISKS.incrementAndGet();
         }
         requireNone();
+    }
+
+    private boolean hasRoom() {
+        return !hasLessThan(ROOM_BYTES) && takesFile();
+    }
+
+    /// Whether the temporary folder has room for a run. Ask while no run is active, so that no program is to blame.
+    public static boolean hasRoomForRun() {
+        try {
+            Path probe = Files.createTempDirectory("dsim-probe");
+            boolean hasRoom = new ShortageWatch(probe).hasRoom();
+            MoreFiles.deleteRecursively(probe, RecursiveDeleteOption.ALLOW_INSECURE);
+            return hasRoom;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// Notes that a process has ended without a word.

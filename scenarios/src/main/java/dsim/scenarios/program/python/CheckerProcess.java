@@ -15,6 +15,7 @@ import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.DisturbedException;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Message;
+import dsim.scenarios.program.Shortage;
 import dsim.scenarios.program.process.ProcessorLimit;
 import dsim.sim.socket.ProgramException;
 import java.io.BufferedOutputStream;
@@ -35,6 +36,9 @@ record CheckerProcess(Checker<?> checker, Path directory) {
 
     /// Java adds the number of a signal to this status if the signal has ended a process.
     private static final int SIGNALLED = 128;
+
+    /// The status of the script if the checker has met a full disk.
+    private static final int DISK_FULL = 4;
 
     /// Calls the checker.
     ///
@@ -73,6 +77,8 @@ record CheckerProcess(Checker<?> checker, Path directory) {
             if (status > SIGNALLED) {
                 throw new DisturbedException("the checker " + checker.file() + " was ended by signal "
                         + (status - SIGNALLED) + ", so the run has no result");
+            } else if (status == DISK_FULL) {
+                throw Shortage.DISK.exception();
             } else if (!Files.exists(answer)) {
                 throw broken("ended with status " + status + " before check(run) had returned");
             } else if (status != 0) {

@@ -7,10 +7,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.DisturbedException;
 import dsim.scenarios.program.process.ProgramVersion;
 import dsim.sim.socket.ProgramException;
-import java.io.IOException;
 import java.io.Serializable;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,8 +30,8 @@ public record PinnedFiles(long seed, ImmutableSortedMap<String, String> hashes) 
                 .orElse(NONE);
     }
 
-    /// Describes the first change since the files were pinned; empty if there is none. Logs may change: files
-    /// named `*.log`, and the files to which dsim's own output is redirected.
+    /// Describes the first change since the files were pinned; empty if there is none. [Logs][ProgramVersion#logsOf]
+    /// may change.
     public Optional<String> changeIn(Scenario scenario) {
         if (hashes.isEmpty()) {
             return Optional.empty();
@@ -45,8 +42,7 @@ public record PinnedFiles(long seed, ImmutableSortedMap<String, String> hashes) 
             if (now.equals(hashes)) {
                 return Optional.empty();
             }
-            Set<String> logs = Maps.filterValues(ProgramVersion.filesOf(pinned, Set.of()), PinnedFiles::isLog)
-                    .keySet();
+            Set<String> logs = ProgramVersion.logsOf(pinned);
             return ProgramVersion.changes(
                             Maps.filterKeys(hashes, file -> !logs.contains(file)),
                             Maps.filterKeys(now, file -> !logs.contains(file)))
@@ -57,25 +53,12 @@ public record PinnedFiles(long seed, ImmutableSortedMap<String, String> hashes) 
         }
     }
 
-    /// A file has a hash as soon as a program mentions its name, even if the program only writes it.
-    private static boolean isLog(Path file) {
-        return file.toString().endsWith(".log") || isBehind("/dev/stdout", file) || isBehind("/dev/stderr", file);
-    }
-
-    private static boolean isBehind(String stream, Path file) {
-        try {
-            return Files.isSameFile(Path.of(stream), file);
-        } catch (IOException _) {
-            return false; // the stream is closed, or this system has no such name for it
-        }
-    }
-
     /// Throws a [DisturbedException] if a file has changed.
     void requireUnchanged(Scenario scenario) {
         changeIn(scenario).ifPresent(change -> {
-            throw new DisturbedException(
-                    "the files of the programs or checkers have changed during the runs: " + change
-                            + ". Start the command again. If that file is a log, move it out of the folder, or end its name with .log");
+            throw new DisturbedException("the files of the programs or checkers have changed during the runs: " + change
+                    + ". Start the command again. If a checker writes that file, move the file out of the folder,"
+                    + " or end its name with .log");
         });
     }
 }
