@@ -32,9 +32,10 @@ final class Constants {
             + "|logging/Logger)|dsim/actor/(Address|ByteString)");
 
     /// The calls that return a container that cannot change, or a step on the way to such a container.
-    private static final Pattern CONSTANT_FACTORY = Pattern.compile("java/util/((List|Set|Map|Optional)"
-            + "\\.(of\\w*|copyOf|empty|entry|stream)|Collections\\.(empty|singleton|nCopies)\\w*"
-            + "|stream/\\w+\\.(?!collect|toArray|iterator|spliterator)\\w+)|com/google/common/collect/Immutable.*");
+    private static final Pattern CONSTANT_FACTORY = Pattern.compile(
+            "java/util/((List|Set|Map|Optional)"
+                    + "\\.(of\\w*|copyOf|empty|entry|stream)|Collections\\.(empty|singleton|nCopies)\\w*"
+                    + "|function/.*|stream/\\w+\\.(?!collect|toArray|iterator|spliterator)\\w+)|com/google/common/collect/Immutable.*");
 
     /// The calls that return an unchangeable copy, whatever their argument is.
     private static final Pattern COPY =

@@ -287,10 +287,7 @@ public final class Journal implements Closeable {
             return hash(text);
         }
         hasPrograms = true;
-        return hash(text
-                        + JsonPrinter.line(programs.get()
-                                .without(ProgramVersion.logsOf(scenario))
-                                .json())) + " " + command;
+        return hash(text + JsonPrinter.line(programs.get().json())) + " " + command;
     }
 
     private static String hash(String text) {

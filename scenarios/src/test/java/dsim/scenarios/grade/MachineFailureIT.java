@@ -142,6 +142,21 @@ class MachineFailureIT {
         assertThat(results()).isEqualTo(Map.of("ada", "open", "bob", "open"));
     }
 
+    /// The interpreter of ada dies until the checker has judged bob, so it dies only in her first attempt.
+    @Test
+    void marksAStudentAgainWhoseInterpreterHasDiedOnce() throws IOException {
+        String flag = "os.path.join('%s', 'fl' + 'ag')".formatted(lab.directory());
+        lab.write("s.yaml", "stop: {at: 2s}\nnodes: {p: {python: a.py}}\nexpect: [{finally: {checker: judge.py}}]");
+        lab.write("judge.py", "def check(run):\n    open(" + flag + ", 'w').close()");
+        lab.write(
+                "class/ada/a.py",
+                "import ctypes\nif not os.path.exists(" + flag + "):\n    ctypes.string_at(0)\n" + RIGHT);
+
+        lab.dsim(GRADE + " --jobs 1").assertSays(0);
+
+        assertThat(results()).isEqualTo(Map.of("ada", "passed", "bob", "passed"));
+    }
+
     @Test
     void keepsTheMarksIfTheCheckerMeetsAFullDisk() throws IOException {
         assumeTrue(Files.exists(Path.of("/dev/full")));

@@ -47,10 +47,16 @@ class RegradingIT {
         lab.write("ada/a.py", "print(42)");
         lab.write("class.csv", "folder,name\nkim,Kim\nada,Ada\nzoe,Zoe\n");
 
-        lab.dsim(GRADE + " --class class.csv --csv m.csv").assertSays(0);
+        lab.write("bob/a.py", "print(42)");
 
-        assertThat(new Marks(lab.directory().resolve("m.csv")).columns("result").keySet())
-                .containsExactlyInAnyOrder("kim", "zoe");
+        lab.dsim(GRADE + " --class class.csv --csv one.csv").assertSays(0);
+        lab.dsim(GRADE.replace("kim", "kim bob") + " --class class.csv --csv two.csv")
+                .assertSays(0);
+
+        assertThat(new Marks(lab.directory().resolve("one.csv")).columns("result"))
+                .containsOnlyKeys("kim");
+        assertThat(new Marks(lab.directory().resolve("two.csv")).columns("result"))
+                .containsOnlyKeys("kim", "bob", "zoe");
     }
 
     /// The checker computes the name `p`, so no hash covers that file.

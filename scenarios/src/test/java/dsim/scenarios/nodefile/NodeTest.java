@@ -412,6 +412,7 @@ class NodeTest {
                 static final List<String> WORDS = List.of("a b".split(" "));
                 static final Set<Colour> EACH = Set.copyOf(EnumSet.allOf(Colour.class));
                 static final Map<String, Integer> TABLE = Map.copyOf(new HashMap<String, Integer>());
+                static final java.util.function.Predicate<String> FULL = java.util.function.Predicate.not(String::isEmpty);
                 String text; void rename() { text = "other"; }
                 Random own = new Random(id());
                 Map<String, Integer> ofLibrary = com.google.common.collect.Maps.newHashMap();

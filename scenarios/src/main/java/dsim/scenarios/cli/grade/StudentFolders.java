@@ -97,8 +97,11 @@ final class StudentFolders {
         List<Submission> students = all.stream()
                 .map(folder -> read(haveOwnNames ? nameOf(folder) : folder.toString(), folder))
                 .toList();
-        Set<String> unknown = list.without(Stream.concat(students.stream().map(Submission::student), namesBeside(all))
-                .toList());
+        boolean isOneStudent = all.size() == 1 && all.equals(folders);
+        Set<String> unknown = isOneStudent
+                ? ImmutableSet.of()
+                : list.without(Stream.concat(students.stream().map(Submission::student), namesBeside(all))
+                        .toList());
         if (!unknown.isEmpty()) {
             console.report("in the class list, but not among the folders: " + String.join(", ", unknown));
         }
@@ -116,7 +119,7 @@ final class StudentFolders {
                 .toList();
     }
 
-    /// The names of the folders beside the graded folders. A teacher who names one late student leaves these out on
+    /// The names of the folders beside the graded folders. A teacher who names a few late students leaves these out on
     /// purpose, so their students do not lack a folder.
     private Stream<String> namesBeside(List<Path> folders) {
         return folders.stream()

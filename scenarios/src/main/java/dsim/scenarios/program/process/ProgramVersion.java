@@ -115,12 +115,6 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         }
     }
 
-    /// This version without the files that have some keys.
-    public ProgramVersion without(Set<String> keys) {
-        return new ProgramVersion(
-                languages, ImmutableSortedMap.copyOfSorted(Maps.filterKeys(files, key -> !keys.contains(key))));
-    }
-
     /// The files that have a hash, and the directories in which programs and checkers run.
     public static SortedSet<Path> pathsOf(Scenario scenario) throws IOException {
         SortedSet<Path> paths = new TreeSet<>(filesOf(scenario).values());

@@ -15,7 +15,6 @@ import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.DisturbedException;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Message;
-import dsim.scenarios.program.Shortage;
 import dsim.scenarios.program.process.ProcessorLimit;
 import dsim.sim.socket.ProgramException;
 import java.io.BufferedOutputStream;
@@ -78,7 +77,9 @@ record CheckerProcess(Checker<?> checker, Path directory) {
                 throw new DisturbedException("the checker " + checker.file() + " was ended by signal "
                         + (status - SIGNALLED) + ", so the run has no result");
             } else if (status == DISK_FULL) {
-                throw Shortage.DISK.exception();
+                throw new DisturbedException(
+                        "the checker " + checker.file()
+                                + " has met a full disk on this machine, so the run has no result. Make room where the checker writes");
             } else if (!Files.exists(answer)) {
                 throw broken("ended with status " + status + " before check(run) had returned");
             } else if (status != 0) {
