@@ -96,14 +96,14 @@ class FailureStoryIT {
         lab.write("b.py", "s = socket.socket(type=socket.SOCK_DGRAM)\ns.bind(('', 7001))\ns.recv(9)\n");
         lab.write(
                 "count.py",
-                "def check(run):\n    with open('runs', 'a') as f: f.write('x')\n    assert False, 'b is wrong'\n");
+                "def check(run):\n    with open('runs.log', 'a') as f: f.write('x')\n    assert False, 'b is wrong'\n");
         lab.write(
                 "s.yaml",
                 "stop: {at: 1s}\nnodes: {a: {python: a.py, start: {at: 1ms}}, b: {python: b.py}}\nexpect: [{finally: {checker: count.py}}]");
 
         lab.dsim("hunt s.yaml --seeds 1 --no-shrink --details").assertSays(1, "a -> b: Data (3 bytes)", "--debug b");
 
-        assertEquals("xxx", Files.readString(lab.directory().resolve("runs")));
+        assertEquals("xxx", Files.readString(lab.directory().resolve("runs.log")));
     }
 
     @Test
