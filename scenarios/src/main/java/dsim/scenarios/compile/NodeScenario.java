@@ -9,6 +9,7 @@ import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.YamlText;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// The scenario that a Java file stands for: the usual scenario, changed by `@Node.Scenario`.
@@ -30,12 +31,12 @@ final class NodeScenario {
     }
 
     private static String usual(String path) {
-        return """
+        return String.format(Locale.ROOT, """
                 stop: {when: quiescent}
                 network: {latency: 5ms..20ms}
                 nodes: {n: {run: %s, count: 8}}
                 measure: [messages.sent]
-                """.formatted(FlowText.scalar(path, true));
+                """, FlowText.scalar(path, true));
     }
 
     private static Tree.Mapping changed(Tree.Mapping scenario, Tree.Mapping changes) {
