@@ -9,6 +9,7 @@ import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The running nodes that have called `lead()`, and have not resigned since.
 final class Leaders implements RoleTracker, StateSink {
@@ -16,19 +17,27 @@ final class Leaders implements RoleTracker, StateSink {
     private final Set<Address> leaders = new LinkedHashSet<>();
     private long promotions;
 
+    /// Hosts ask for the holders after each step, and all nodes of a faulty algorithm may lead.
+    private @Nullable ImmutableList<Address> holders;
+
     @Override
     public void on(TraceEvent event) {
         if (event.subject() instanceof Leadership.Leads) {
             leaders.add(event.node());
             promotions++;
+            holders = null;
         } else if (event.subject() instanceof Leadership.Resigns || event.kind() == TraceEvent.Kind.CRASH) {
             leaders.remove(event.node());
+            holders = null;
         }
     }
 
     @Override
     public ImmutableList<Address> holders() {
-        return ImmutableList.copyOf(leaders);
+        if (holders == null) {
+            holders = ImmutableList.copyOf(leaders);
+        }
+        return holders;
     }
 
     Condition exactlyOne() {

@@ -28,6 +28,11 @@ public final class TrailRecorder implements ConnectionSink {
 
     private static final int EVENTS_BETWEEN_POLLS = 1024;
     private static final int EVENTS_OF_ACTORS_MAX = 250_000;
+
+    /// Reading the fields of a node after each step costs more than keeping its messages, so the recorder stops
+    /// earlier.
+    private static final int EVENTS_WITH_FIELDS_MAX = 20_000;
+
     private static final ImmutableSet<Kind> KINDS = Sets.immutableEnumSet(Sets.union(
             STATE_CHANGES,
             ImmutableSet.of(
@@ -47,10 +52,14 @@ public final class TrailRecorder implements ConnectionSink {
     private boolean isAfterFailure;
     private boolean hasGivenUp;
     private long eventsMax;
+    private long eventsWithFieldsMax = EVENTS_WITH_FIELDS_MAX;
     private long untilNanos = Long.MAX_VALUE;
 
     /// The time of the first event that was left out, because a check had failed before.
     private long leftOutNanos = Long.MAX_VALUE;
+
+    /// The time of the first step whose fields were not read.
+    private long fieldsLeftOutNanos = Long.MAX_VALUE;
 
     private long lastIndex;
     private long count;
@@ -76,13 +85,22 @@ public final class TrailRecorder implements ConnectionSink {
     public static TrailRecorder until(Scenario scenario, long failureNanos) {
         TrailRecorder recorder = new TrailRecorder(scenario, () -> false);
         recorder.eventsMax = Long.MAX_VALUE;
+        recorder.eventsWithFieldsMax = Long.MAX_VALUE;
         recorder.untilNanos = failureNanos;
         return recorder;
     }
 
-    /// Whether the messages before a given time were kept.
+    /// Creates the recorder of a live run. That run cannot be repeated, so its fields are read like its messages.
+    public static TrailRecorder live(Scenario scenario, BooleanSupplier hasFailed) {
+        TrailRecorder recorder = new TrailRecorder(scenario, hasFailed);
+        recorder.eventsWithFieldsMax = recorder.eventsMax;
+        return recorder;
+    }
+
+    /// Whether the messages and the nodes' fields before a given time were kept.
     public boolean hasMessagesBefore(long nanos) {
         return !hasGivenUp
+                && nanos < fieldsLeftOutNanos
                 && nanos <= leftOutNanos
                 && (!traffic.isFull()
                         || traffic.steps()
@@ -114,7 +132,7 @@ public final class TrailRecorder implements ConnectionSink {
                 if (checksHistory && event.subject() instanceof Operation) {
                     operations.add(event.copy());
                 }
-                if (!(event.subject() instanceof Snapshot snapshot) || (!hasGivenUp && snapshot.hasChanges())) {
+                if (!(event.subject() instanceof Snapshot snapshot) || hasNewFields(snapshot, event)) {
                     keep(changes, event);
                 }
             }
@@ -128,6 +146,14 @@ public final class TrailRecorder implements ConnectionSink {
             case START, PAUSE, RESUME -> keep(changes, event);
             default -> keepTraffic(event);
         }
+    }
+
+    private boolean hasNewFields(Snapshot snapshot, TraceEvent event) {
+        if (count > eventsWithFieldsMax) {
+            fieldsLeftOutNanos = Math.min(fieldsLeftOutNanos, event.timeNanos());
+            return false;
+        }
+        return snapshot.hasChanges();
     }
 
     @Override
