@@ -8,14 +8,18 @@ import java.nio.charset.StandardCharsets;
 ///
 /// @param path the file as the scenario names it
 /// @param text without a byte order mark, and with `\n` at the ends of lines
-public record NodeSource(String path, String text) {
+/// @param sha256 the hash of the text, by which a record names this version of the file
+public record NodeSource(String path, String text, String sha256) {
 
     private static final String SUFFIX = ".java";
 
     /// Decodes a file. Its encoding and its line ends do not change the result, because Git and editors change them.
     public static NodeSource of(String path, byte[] content) {
+        String text = SavedText.decodeJava(content).replace("\r\n", "\n").replace('\r', '\n');
         return new NodeSource(
-                path, SavedText.decodeJava(content).replace("\r\n", "\n").replace('\r', '\n'));
+                path,
+                text,
+                Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString());
     }
 
     /// Whether a word, such as the value of `run` or the name of an algorithm, names a Java file.
@@ -36,10 +40,5 @@ public record NodeSource(String path, String text) {
     /// The simple name of the class that the file is named after.
     public String className() {
         return fileName().substring(0, fileName().length() - SUFFIX.length());
-    }
-
-    /// The hash by which a record names this version of the file.
-    public String sha256() {
-        return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
     }
 }
