@@ -1,7 +1,6 @@
 package dsim.scenarios.grade;
 
 import com.google.common.collect.ImmutableSet;
-import dsim.scenarios.program.ProcessDiedException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.program.process.ShortageWatch;
 import dsim.scenarios.run.seeds.PinnedFiles;
@@ -16,8 +15,8 @@ import java.util.function.UnaryOperator;
 
 /// Marks a class, so that no mark depends on the machine, on another student, or on a file that has changed since.
 ///
-/// Students are marked in parallel first. Those whose runs were disturbed or killed, or whose files have changed
-/// meanwhile, are then marked again, one at a time.
+/// Students are marked in parallel first. Those whose runs were disturbed, or whose files have changed meanwhile, are
+/// then marked again, one at a time.
 ///
 /// @param variations the variations that the seeds draw
 /// @param isInterrupted whether the user has stopped the command
@@ -25,10 +24,6 @@ public record ClassGrading(Grading grading, ImmutableSet<Variation> variations, 
 
     /// A mark, with the files that the student had before its first run.
     private record Attempt(Mark mark, PinnedFiles files) {
-
-        boolean mayBeUnlucky() {
-            return mark.isDisturbed() || mark.obstacle().orElse(null) instanceof ProcessDiedException;
-        }
 
         boolean isOutdated() {
             return mark.submission().draft().compile().flatMap(files::changeIn).isPresent();
@@ -46,7 +41,7 @@ public record ClassGrading(Grading grading, ImmutableSet<Variation> variations, 
         for (Attempt first : attempts) {
             Submission before = first.mark.submission();
             Submission now = before.lack().isPresent() ? readAgain.apply(before) : before;
-            if (now.lack().equals(before.lack()) && !first.mayBeUnlucky() && !first.isOutdated()) {
+            if (now.lack().equals(before.lack()) && !first.mark.isDisturbed() && !first.isOutdated()) {
                 marks.add(first.mark);
             } else if (!isInterrupted.getAsBoolean()) {
                 attempt(now).ifPresent(second -> marks.add(second.mark));

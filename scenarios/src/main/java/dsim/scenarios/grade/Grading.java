@@ -17,6 +17,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.DisturbedException;
 import dsim.scenarios.program.Duty;
+import dsim.scenarios.program.ProcessDiedException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
@@ -240,7 +241,8 @@ public final class Grading {
                 remarks.accept(submission.folder() + " has taken "
                         + watch.elapsed().toSeconds() + " s for " + runs.size() + " of " + seeds.size() + " seeds");
             }
-            GradedRun run = find(key, seed).orElseGet(() -> keep(key, run(scenario.withSeed(seed), files, submission)));
+            GradedRun run =
+                    find(key, seed).orElseGet(() -> keep(key, persevere(scenario.withSeed(seed), files, submission)));
             runs.add(run);
             if (run.isLast()) {
                 return;
@@ -262,6 +264,18 @@ public final class Grading {
     /// The scenario with its seed as it is run.
     public Scenario aimed(Scenario scenario) {
         return plan.isAimed() ? AimedFaults.of(scenario, events, new TimeLimit(plan.runLimit())) : scenario;
+    }
+
+    /// Makes a run, and repeats it once if a process has died. A program that crashes its process does so again.
+    private GradedRun persevere(Scenario scenario, PinnedFiles files, Submission submission) {
+        try {
+            return run(scenario, files, submission);
+        } catch (ProcessDiedException _) {
+            if (isInterrupted.getAsBoolean()) { // Ctrl-C also reaches the programs
+                throw new RunStoppedException("interrupted");
+            }
+            return run(scenario, files, submission);
+        }
     }
 
     private GradedRun run(Scenario scenario, PinnedFiles files, Submission submission) {

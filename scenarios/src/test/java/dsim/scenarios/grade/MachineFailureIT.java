@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /// What the real machine lacks never becomes a verdict. The programs ask for more than any address space holds, so the
 /// machine refuses at once, and nothing is used up.
@@ -142,19 +145,41 @@ class MachineFailureIT {
         assertThat(results()).isEqualTo(Map.of("ada", "open", "bob", "open"));
     }
 
-    /// The interpreter of ada dies until the checker has judged bob, so it dies only in her first attempt.
-    @Test
-    void marksAStudentAgainWhoseInterpreterHasDiedOnce() throws IOException {
-        String flag = "os.path.join('%s', 'fl' + 'ag')".formatted(lab.directory());
-        lab.write("s.yaml", "stop: {at: 2s}\nnodes: {p: {python: a.py}}\nexpect: [{finally: {checker: judge.py}}]");
-        lab.write("judge.py", "def check(run):\n    open(" + flag + ", 'w').close()");
-        lab.write(
-                "class/ada/a.py",
-                "import ctypes\nif not os.path.exists(" + flag + "):\n    ctypes.string_at(0)\n" + RIGHT);
+    /// Executes a command in which a right program dies once: the first run takes the only byte from a real pipe.
+    private Shell.Said withOneDeath(String program, String command) throws IOException, InterruptedException {
+        Path pipe = lab.directory().resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        lab.write(program, """
+            import ctypes
+            libc = ctypes.CDLL(None)
+            pipe = libc.open(b'%s/pi' + b'pe', os.O_RDONLY | os.O_NONBLOCK)
+            if libc.read(pipe, ctypes.create_string_buffer(1), 1) == 1:
+                ctypes.string_at(0)
+            """.formatted(lab.directory()) + RIGHT);
+        try (RandomAccessFile bothEnds = new RandomAccessFile(pipe.toFile(), "rw")) {
+            bothEnds.write(1);
+            Shell.Said said = lab.dsim(command);
+            bothEnds.write(2);
+            assertThat(bothEnds.read()).as("the first byte that is left").isEqualTo(2);
+            return said;
+        }
+    }
 
-        lab.dsim(GRADE + " --jobs 1").assertSays(0);
+    @ParameterizedTest
+    @ValueSource(strings = {GRADE, "grade s.yaml class --seeds 1 --csv m.csv"})
+    void passesAStudentWhoseInterpreterHasDiedOnce(String command) throws IOException, InterruptedException {
+        withOneDeath("class/ada/a.py", command).assertSays(0);
 
         assertThat(results()).isEqualTo(Map.of("ada", "passed", "bob", "passed"));
+    }
+
+    @Test
+    void keepsTheVariationsIfTheInterpreterOfTheReferenceHasDiedOnce() throws IOException, InterruptedException {
+        Shell.Said said = withOneDeath("ref/a.py", "grade s.yaml class --seeds 1 --reference ref --json");
+
+        assertThat(JsonMapper.shared().readTree(said.out()).required("leftOut").asString())
+                .isEmpty();
     }
 
     @Test
