@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Marks follow the present files, and the files of `grade` neither leak nor get lost.
 @Tag("proof")
@@ -94,6 +95,28 @@ class RegradingIT {
 
         lab.write("site-packages/paint.py", "print(41)");
         assertThat(lab.dsim(command).exitCode()).isNotZero();
+    }
+
+    /// The first version of the package crashes the interpreter with some seeds, but not with the first.
+    @Test
+    void reusesNoRunOfASweepThatACrashHasEnded() throws IOException {
+        String sweep = "sweep s.yaml --seeds 1..12 --jobs 1 --set nodes.p.folder=kim --json";
+        judge("run.lines[0].text == '42'");
+        lab.write(
+                "kim/a.py",
+                "sys.path.append(os.path.expanduser('" + lab.directory() + "/site-' + 'packages'))\nimport paint");
+        lab.write(
+                "site-packages/paint.py", "import ctypes\nprint(ctypes.string_at(0) if random.random() < 0.3 else 42)");
+        lab.dsim(sweep.replace("1..12", "1..1")).assertSays(0);
+        lab.dsim(sweep).assertSays(2);
+
+        lab.write("site-packages/paint.py", "print(41)");
+
+        assertThat(JsonMapper.shared()
+                        .readTree(lab.dsim(sweep).out())
+                        .required("passed")
+                        .asInt())
+                .isZero();
     }
 
     /// The checker hands in again for the student, while the first seed is judged.

@@ -4,7 +4,6 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.program.DisturbedException;
-import dsim.scenarios.program.ProcessDiedException;
 import dsim.scenarios.run.cluster.ClusterException;
 import dsim.scenarios.storage.Build;
 import dsim.scenarios.storage.Journal;
@@ -67,7 +66,6 @@ public record JournalPlace(Path path, Journal journal) {
                     return ExitCode.INTERRUPTED;
                 }
                 if (!(e instanceof DisturbedException
-                        || e instanceof ProcessDiedException
                         || e instanceof ClusterException
                         || e instanceof UncheckedIOException)) {
                     journal.finish();
