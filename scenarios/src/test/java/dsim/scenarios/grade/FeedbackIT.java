@@ -101,7 +101,9 @@ class FeedbackIT {
 
         repeatAtHome(Map.of("lab/s.yaml", "lab/s.yaml", "common/strict.py", "common/strict.py"))
                 .assertSays(1, "strict");
-        assertThat(read("m-kim.html")).contains("Copy lab/s.yaml", "and common/strict.py");
+        assertThat(read("m-kim.html"))
+                .contains("Copy lab/s.yaml", "and common/strict.py")
+                .doesNotContain("strict.log");
     }
 
     /// Follows the instructions on the page of a student.

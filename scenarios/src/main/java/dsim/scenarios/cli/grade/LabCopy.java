@@ -3,6 +3,7 @@ package dsim.scenarios.cli.grade;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -85,8 +87,12 @@ record LabCopy(
     }
 
     private List<Path> needed(Submission student) {
-        Stream<Path> ofPrograms = student.draft().compile().stream()
-                .flatMap(graded -> ProgramVersion.filesOf(graded, student.groups()).values().stream());
+        Stream<Path> ofPrograms = student.draft().compile().stream().flatMap(graded -> {
+            Set<String> logs = ProgramVersion.logsOf(graded);
+            return Maps.filterKeys(ProgramVersion.filesOf(graded, student.groups()), key -> !logs.contains(key))
+                    .values()
+                    .stream();
+        });
         return Streams.concat(Stream.of(scenario), usedFiles.stream(), ofPrograms)
                 .distinct()
                 .toList();
