@@ -3,6 +3,7 @@ package dsim.scenarios.nodefile;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.node.LoopGuard;
+import dsim.algorithm.node.NodeOutput;
 import dsim.algorithm.node.NodeValue;
 import dsim.algorithm.node.OrderedCollections;
 import java.lang.reflect.Modifier;
@@ -16,6 +17,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.IntInsnNode;
@@ -27,15 +29,17 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/// Changes a class of a user's file in three ways, before dsim loads it:
+/// Changes a class of a user's file in four ways, before dsim loads it:
 ///
 /// - Each loop, each lambda and each method that makes a call also calls the [LoopGuard].
 /// - Hash sets and hash maps keep the order of insertion. Otherwise, their order would differ between processes if they
 ///   contain enums, or come from `Set.of`.
 /// - Records and enums implement [NodeValue], so that they can contain collections, and reports can show their fields.
+/// - It prints through [NodeOutput].
 final class NodeRewriter {
 
     private static final String ORDERED = Type.getInternalName(OrderedCollections.class);
+    private static final String OUTPUT = Type.getInternalName(NodeOutput.class);
 
     /// The names and types of the methods that [OrderedCollections] replaces.
     private static final ImmutableSet<String> REPLACED = Stream.of(OrderedCollections.class.getDeclaredMethods())
@@ -65,7 +69,7 @@ final class NodeRewriter {
         }
         for (MethodNode method : type.methods) {
             guardLoops(method);
-            orderCollections(method.instructions);
+            replaceCalls(method.instructions);
         }
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
@@ -101,11 +105,13 @@ final class NodeRewriter {
         return new MethodInsnNode(Opcodes.INVOKESTATIC, Type.getInternalName(LoopGuard.class), "round", "()V");
     }
 
-    private static void orderCollections(InsnList code) {
+    private static void replaceCalls(InsnList code) {
         for (AbstractInsnNode instruction : code.toArray()) {
             if (instruction instanceof MethodInsnNode call) {
                 if (isReplaced(call.owner, call.name, call.desc)) {
                     code.set(call, new MethodInsnNode(Opcodes.INVOKESTATIC, ORDERED, call.name, call.desc));
+                } else if (prints(call.owner, call.name)) {
+                    call.owner = OUTPUT;
                 } else if (FACTORIES.containsKey(call.owner) && call.name.equals("of")) {
                     replaceFactory(code, call);
                 } else if (call.name.equals("<init>")) {
@@ -116,12 +122,16 @@ final class NodeRewriter {
                     call.name = call.name.replace("Hash", "LinkedHash");
                     call.desc = "(I)L" + call.owner + ";";
                 }
+            } else if (instruction instanceof FieldInsnNode field
+                    && field.owner.equals("java/lang/System")
+                    && !field.name.equals("in")) {
+                code.set(field, new MethodInsnNode(Opcodes.INVOKESTATIC, OUTPUT, field.name, "()" + field.desc));
             } else if (instruction instanceof TypeInsnNode creation && creation.getOpcode() == Opcodes.NEW) {
                 creation.desc = linked(creation.desc);
             } else if (instruction instanceof InvokeDynamicInsnNode reference) {
                 for (int i = 0; i < reference.bsmArgs.length; i++) {
                     if (reference.bsmArgs[i] instanceof Handle target) {
-                        reference.bsmArgs[i] = ordered(target);
+                        reference.bsmArgs[i] = replaced(target);
                     }
                 }
             }
@@ -129,13 +139,19 @@ final class NodeRewriter {
     }
 
     /// The target of a method reference, such as `HashSet::new`.
-    private static Handle ordered(Handle to) {
+    private static Handle replaced(Handle to) {
         if (isReplaced(to.getOwner(), to.getName(), to.getDesc())) {
             return new Handle(to.getTag(), ORDERED, to.getName(), to.getDesc(), false);
+        } else if (prints(to.getOwner(), to.getName())) {
+            return new Handle(to.getTag(), OUTPUT, to.getName(), to.getDesc(), false);
         }
         return to.getName().equals("<init>")
                 ? new Handle(to.getTag(), linked(to.getOwner()), to.getName(), to.getDesc(), false)
                 : to;
+    }
+
+    private static boolean prints(String owner, String name) {
+        return owner.equals("java/lang/IO") && name.startsWith("print");
     }
 
     private static boolean isReplaced(String owner, String name, String descriptor) {

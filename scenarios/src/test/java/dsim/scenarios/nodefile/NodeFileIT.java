@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.testkit.Program;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,34 @@ class NodeFileIT {
     @Test
     void runsAFileAlthoughTheCacheCannotBeWritten() throws IOException, InterruptedException {
         assertTrue(compiles(folder.write("no folder", "")));
+    }
+
+    /// The failure comes so late that its trail needs a second pass.
+    @Test
+    void printsOnceInARunThatIsRepeated() throws IOException, InterruptedException {
+        folder.write("Talker.java", Folder.IMPORTS + """
+                record Message() {}
+                class Talker extends Node<Message> {
+                    int seen;
+                    public void onStart() {
+                        System.out.println("said a");
+                        IO.println("said b");
+                        java.util.List.of("said c").forEach(IO::println);
+                        send(self(), new Message());
+                    }
+                    public void onMessage(Address from, Message message) { if (++seen < 30_000) send(self(), message); }
+                    @Finally boolean isSmall() { return seen < 30_000; }
+                }""");
+
+        Process dsim = Program.process(folder.path(), "run", "Talker.java", "--nodes", "1", "--latency", "1ms");
+        try (BufferedReader out = dsim.inputReader(StandardCharsets.UTF_8)) {
+            assertEquals(
+                    List.of("said a", "said b", "said c"),
+                    out.lines().filter(line -> line.startsWith("said")).toList());
+            assertEquals(1, dsim.waitFor());
+        } finally {
+            dsim.destroyForcibly();
+        }
     }
 
     @Test

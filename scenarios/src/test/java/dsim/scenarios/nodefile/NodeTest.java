@@ -491,4 +491,19 @@ class NodeTest {
                 run.required("story").toString().contains("seen=99999"),
                 run.required("story").toString());
     }
+
+    /// A run that has only reached a limit is not repeated, so nobody has read its last fields.
+    @Test
+    void showsNoOutdatedFieldsInATrail() throws IOException {
+        write(PING, """
+                int seen;
+                public void onStart() { send(self(), new Message()); }
+                public void onMessage(Address from, Message message) { seen++; send(self(), message); }""");
+
+        JsonNode run = run(1, "--nodes", "1", "--latency", "1ms", "--set", "stop.max-events=60000");
+
+        assertFalse(
+                run.required("story").toString().contains("seen="),
+                run.required("story").toString());
+    }
 }

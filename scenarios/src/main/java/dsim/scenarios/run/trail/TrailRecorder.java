@@ -52,7 +52,7 @@ public final class TrailRecorder implements ConnectionSink {
     private boolean isAfterFailure;
     private boolean hasGivenUp;
     private long eventsMax;
-    private long eventsWithFieldsMax = EVENTS_WITH_FIELDS_MAX;
+    private long eventsWithFieldsMax;
     private long untilNanos = Long.MAX_VALUE;
 
     /// The time of the first event that was left out, because a check had failed before.
@@ -79,6 +79,7 @@ public final class TrailRecorder implements ConnectionSink {
                 .anyMatch(claim -> claim.isOfSafety() && claim.judgedCheck().isEmpty());
         this.hasFailed = hasFailed;
         this.eventsMax = scenario.hasPrograms() ? Long.MAX_VALUE : EVENTS_OF_ACTORS_MAX;
+        this.eventsWithFieldsMax = scenario.hasPrograms() ? Long.MAX_VALUE : EVENTS_WITH_FIELDS_MAX;
     }
 
     /// Creates a recorder that never gives up, for a run whose time of failure is known.
@@ -107,6 +108,11 @@ public final class TrailRecorder implements ConnectionSink {
                                 .findFirst()
                                 .filter(oldest -> oldest.atNanos() < nanos)
                                 .isPresent());
+    }
+
+    /// Whether a trail needs nothing from a given time on. A failed check of a history may quote later operations.
+    public boolean isCompleteAt(long nanos) {
+        return nanos > untilNanos && !checksHistory;
     }
 
     /// Sets the functions that restore a program's message, since an event may contain only a shortened text or a part
@@ -191,10 +197,14 @@ public final class TrailRecorder implements ConnectionSink {
     }
 
     /// A step for each kept event, oldest first. The parts of a split write are joined, unless a part has caused the
-    /// failure.
+    /// failure. If the nodes' fields were not read up to the failure, their earlier values are left out too, because
+    /// they
+    /// would look like the last ones.
     List<Step> steps(Verdict failure) {
+        Stream<Step> ofState = changes.steps()
+                .filter(step -> failure.atNanos() < fieldsLeftOutNanos || !(step.event.subject() instanceof Snapshot));
         return new SplitWrites(writes, failure)
-                .joined(Stream.concat(changes.steps(), traffic.steps())
+                .joined(Stream.concat(ofState, traffic.steps())
                         .sorted(Step.IN_ORDER)
                         .toList());
     }

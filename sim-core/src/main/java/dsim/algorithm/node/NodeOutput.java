@@ -1,0 +1,54 @@
+package dsim.algorithm.node;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Stands for `System.out`, `System.err` and `IO` in a user's file, so that a run prints only once even if dsim repeats
+/// it to explain a failure.
+public final class NodeOutput {
+
+    private static final ThreadLocal<@Nullable Boolean> IS_SILENT = new ThreadLocal<>();
+
+    /// A class of its own, because the simulator for browsers cannot create this stream.
+    private static final class Nowhere {
+        static final PrintStream STREAM =
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    }
+
+    private NodeOutput() {}
+
+    /// Does some work, and discards what nodes print meanwhile in this thread.
+    public static <T> T silently(Supplier<T> work) {
+        Boolean before = IS_SILENT.get();
+        IS_SILENT.set(true);
+        try {
+            return work.get();
+        } finally {
+            IS_SILENT.set(before);
+        }
+    }
+
+    public static PrintStream out() {
+        return IS_SILENT.get() == null ? System.out : Nowhere.STREAM;
+    }
+
+    public static PrintStream err() {
+        return IS_SILENT.get() == null ? System.err : Nowhere.STREAM;
+    }
+
+    public static void print(@Nullable Object value) {
+        out().print(value);
+        out().flush();
+    }
+
+    public static void println(@Nullable Object value) {
+        out().println(value);
+    }
+
+    public static void println() {
+        out().println();
+    }
+}
