@@ -198,8 +198,7 @@ public final class TrailRecorder implements ConnectionSink {
 
     /// A step for each kept event, oldest first. The parts of a split write are joined, unless a part has caused the
     /// failure. If the nodes' fields were not read up to the failure, their earlier values are left out too, because
-    /// they
-    /// would look like the last ones.
+    /// they would look like the last ones.
     List<Step> steps(Verdict failure) {
         Stream<Step> ofState = changes.steps()
                 .filter(step -> failure.atNanos() < fieldsLeftOutNanos || !(step.event.subject() instanceof Snapshot));

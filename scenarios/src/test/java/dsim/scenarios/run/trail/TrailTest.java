@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.testkit.Shell;
 import dsim.trace.MessageTypes;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -37,9 +40,16 @@ class TrailTest {
         expect: [{finally: block-fetched}]
         """;
 
+    private static final String LATE_PARTITION = """
+        stop: {at: 50020s}
+        nodes: {p: {run: bully, count: 4}}
+        faults: [{at: 50000s, partition: {blocks: [[p1, p2], [p3, p4]]}}]
+        expect: [{always: at-most-one-leader}]
+        """;
+
     /// The events of a scenario's trail, each as its kind, its node and the type of its subject.
-    private static List<String> trailOf(String scenario) {
-        return new SimulatedRun(Scenario.parse(scenario))
+    private static List<String> trailOf(String scenario, TraceSink... listeners) {
+        return new SimulatedRun(Scenario.parse(scenario), listeners)
                 .explain().trail().stream()
                         .flatMap(row -> row.events().stream())
                         .map(event ->
@@ -96,14 +106,34 @@ class TrailTest {
     @Tag("proof")
     @Test
     void showsTheMessagesBeforeAFailureAtTheEndOfAVeryLongRun() {
-        List<String> trail = trailOf("""
-    stop: {at: 50020s}
-    nodes: {p: {run: bully, count: 4}}
-    faults: [{at: 50000s, partition: {blocks: [[p1, p2], [p3, p4]]}}]
-    expect: [{always: at-most-one-leader}]
-    """);
+        List<String> trail = trailOf(LATE_PARTITION);
 
         assertTrue(trail.contains("SEND p2 Election"), trail.toString());
+    }
+
+    @Tag("proof")
+    @Test
+    void showsNoEarlyMessagesIfTheRepetitionOfARunIsInterrupted() {
+        TrailRecorder.Follower interruption = new TrailRecorder.Follower() {
+            private boolean isRepetition;
+
+            @Override
+            public void onRepetition() {
+                isRepetition = true;
+            }
+
+            @Override
+            public void on(TraceEvent event) {
+                if (isRepetition && event.kind() == TraceEvent.Kind.TIMER && event.index() > 1_000) {
+                    throw new RunStoppedException("interrupted");
+                }
+            }
+        };
+
+        List<String> trail = trailOf(LATE_PARTITION, interruption);
+
+        assertFalse(trail.isEmpty());
+        assertTrue(trail.stream().noneMatch(event -> event.matches("(SEND|DELIVER) .*")), trail.toString());
     }
 
     @Test
