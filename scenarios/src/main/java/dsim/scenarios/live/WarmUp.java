@@ -1,6 +1,7 @@
 package dsim.scenarios.live;
 
 import dsim.actor.Address;
+import dsim.algorithm.node.NodeOutput;
 import dsim.live.EndpointException;
 import dsim.scenarios.live.plan.LivePlan;
 import dsim.scenarios.model.Scenario;
@@ -34,6 +35,7 @@ public final class WarmUp {
             return;
         }
         try (LiveRun copy = LiveRun.open(plan, registry, Optional.empty(), "")) {
+            copy.listener(_ -> NodeOutput.silenceThread()); // each host has a thread of its own
             copy.listener(listener.apply(copy.scenario()));
             copy.control().at(0, () -> stopAfter(REHEARSAL_LOOKS, copy));
             copy.carryOut(Optional.empty());

@@ -17,6 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What needs a process of its own, or sockets.
 class NodeFileIT {
@@ -54,9 +56,10 @@ class NodeFileIT {
         assertTrue(compiles(folder.write("no folder", "")));
     }
 
-    /// The failure comes so late that its trail needs a second pass.
-    @Test
-    void printsOnceInARunThatIsRepeated() throws IOException, InterruptedException {
+    /// The simulated failure comes so late that its trail needs a second pass. A live run is rehearsed.
+    @ParameterizedTest
+    @ValueSource(strings = {"run Talker.java --nodes 1 --latency 1ms", "live run Talker.java --nodes 1"})
+    void printsOnceInARunThatIsRepeated(String command) throws IOException, InterruptedException {
         folder.write("Talker.java", Folder.IMPORTS + """
                 record Message() {}
                 class Talker extends Node<Message> {
@@ -71,7 +74,7 @@ class NodeFileIT {
                     @Finally boolean isSmall() { return seen < 30_000; }
                 }""");
 
-        Process dsim = Program.process(folder.path(), "run", "Talker.java", "--nodes", "1", "--latency", "1ms");
+        Process dsim = Program.process(folder.path(), command.split(" ", -1));
         try (BufferedReader out = dsim.inputReader(StandardCharsets.UTF_8)) {
             assertEquals(
                     List.of("said a", "said b", "said c"),

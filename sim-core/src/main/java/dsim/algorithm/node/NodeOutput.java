@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Stands for `System.out`, `System.err` and `IO` in a user's file, so that a run prints only once even if dsim repeats
-/// it to explain a failure.
+/// it to explain a failure, or rehearses it.
 public final class NodeOutput {
 
     private static final ThreadLocal<@Nullable Boolean> IS_SILENT = new ThreadLocal<>();
@@ -23,12 +23,17 @@ public final class NodeOutput {
     /// Does some work, and discards what nodes print meanwhile in this thread.
     public static <T> T silently(Supplier<T> work) {
         Boolean before = IS_SILENT.get();
-        IS_SILENT.set(true);
+        silenceThread();
         try {
             return work.get();
         } finally {
             IS_SILENT.set(before);
         }
+    }
+
+    /// Discards what nodes print in this thread from now on.
+    public static void silenceThread() {
+        IS_SILENT.set(true);
     }
 
     public static PrintStream out() {
