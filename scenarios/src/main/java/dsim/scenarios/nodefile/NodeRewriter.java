@@ -125,7 +125,10 @@ final class NodeRewriter {
             } else if (instruction instanceof FieldInsnNode field
                     && field.owner.equals("java/lang/System")
                     && !field.name.equals("in")) {
-                code.set(field, new MethodInsnNode(Opcodes.INVOKESTATIC, OUTPUT, field.name, "()" + field.desc));
+                code.insert(
+                        field,
+                        new MethodInsnNode(
+                                Opcodes.INVOKESTATIC, OUTPUT, "insteadOf", "(" + field.desc + ")" + field.desc));
             } else if (instruction instanceof TypeInsnNode creation && creation.getOpcode() == Opcodes.NEW) {
                 creation.desc = linked(creation.desc);
             } else if (instruction instanceof InvokeDynamicInsnNode reference) {

@@ -36,24 +36,28 @@ public final class NodeOutput {
         IS_SILENT.set(true);
     }
 
-    public static PrintStream out() {
-        return IS_SILENT.get() == null ? System.out : Nowhere.STREAM;
-    }
-
-    public static PrintStream err() {
-        return IS_SILENT.get() == null ? System.err : Nowhere.STREAM;
+    /// The stream to use instead of `System.out` or `System.err`.
+    public static PrintStream insteadOf(PrintStream stream) {
+        return isSilent() ? Nowhere.STREAM : stream;
     }
 
     public static void print(@Nullable Object value) {
-        out().print(value);
-        out().flush();
+        if (!isSilent()) {
+            IO.print(value);
+        }
     }
 
     public static void println(@Nullable Object value) {
-        out().println(value);
+        if (!isSilent()) {
+            IO.println(value);
+        }
     }
 
     public static void println() {
-        out().println();
+        println("");
+    }
+
+    private static boolean isSilent() {
+        return IS_SILENT.get() != null;
     }
 }
