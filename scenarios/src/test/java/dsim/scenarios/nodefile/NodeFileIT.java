@@ -63,11 +63,13 @@ class NodeFileIT {
         folder.write("Talker.java", Folder.IMPORTS + """
                 record Message() {}
                 class Talker extends Node<Message> {
+                    static final java.io.PrintStream OUT = System.out;
                     int seen;
                     public void onStart() {
                         System.out.println("said a");
                         IO.println("said b");
                         java.util.List.of("said c").forEach(IO::println);
+                        OUT.println("said d");
                         send(self(), new Message());
                     }
                     public void onMessage(Address from, Message message) { if (++seen < 30_000) send(self(), message); }
@@ -77,7 +79,7 @@ class NodeFileIT {
         Process dsim = Program.process(folder.path(), command.split(" ", -1));
         try (BufferedReader out = dsim.inputReader(StandardCharsets.UTF_8)) {
             assertEquals(
-                    List.of("said a", "said b", "said c"),
+                    List.of("said a", "said b", "said c", "said d"),
                     out.lines().filter(line -> line.startsWith("said")).toList());
             assertEquals(1, dsim.waitFor());
         } finally {

@@ -1,8 +1,10 @@
 package dsim.algorithm.node;
 
-import java.io.OutputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +14,27 @@ public final class NodeOutput {
 
     private static final ThreadLocal<@Nullable Boolean> IS_SILENT = new ThreadLocal<>();
 
-    /// A class of its own, because the simulator for browsers cannot create this stream.
-    private static final class Nowhere {
-        static final PrintStream STREAM =
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    /// Decides at each write whether to be silent, because a static field of a node keeps its stream for all runs.
+    private static final class Gate extends FilterOutputStream {
+
+        /// The replacement of each standard stream.
+        static final Map<PrintStream, PrintStream> STREAMS = new ConcurrentHashMap<>();
+
+        Gate(PrintStream stream) {
+            super(stream);
+        }
+
+        @Override
+        public void write(int octet) throws IOException {
+            write(new byte[] {(byte) octet}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            if (!isSilent()) {
+                out.write(bytes, offset, length);
+            }
+        }
     }
 
     private NodeOutput() {}
@@ -38,7 +57,7 @@ public final class NodeOutput {
 
     /// The stream to use instead of `System.out` or `System.err`.
     public static PrintStream insteadOf(PrintStream stream) {
-        return isSilent() ? Nowhere.STREAM : stream;
+        return Gate.STREAMS.computeIfAbsent(stream, _ -> new PrintStream(new Gate(stream), true, stream.charset()));
     }
 
     public static void print(@Nullable Object value) {
