@@ -1,5 +1,7 @@
 package dsim.algorithm;
 
+import com.google.common.collect.ImmutableSet;
+import dsim.check.Basis;
 import dsim.check.Metric;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -11,12 +13,18 @@ import java.util.function.Supplier;
 /// @param unit of the metric's value
 /// @param metric creates the metric of a run, from the shared aggregates of that run
 /// @param isFormula whether the metric is a prediction, which a sweep draws as a dashed line in its first chart
+/// @param restsOn the evidence that dsim may doubt; the metric then has no value
 public record MetricDefinition(
-        String name, String doc, Unit unit, Function<SharedAggregates, Metric> metric, boolean isFormula) {
+        String name,
+        String doc,
+        Unit unit,
+        Function<SharedAggregates, Metric> metric,
+        boolean isFormula,
+        ImmutableSet<Basis> restsOn) {
 
     /// Creates the definition of a metric that is measured, and is no formula.
     public MetricDefinition(String name, String doc, Unit unit, Function<SharedAggregates, Metric> metric) {
-        this(name, doc, unit, metric, false);
+        this(name, doc, unit, metric, false, ImmutableSet.of());
     }
 
     /// Creates the definition of a metric that receives the events itself, and uses no aggregate.
@@ -26,7 +34,12 @@ public record MetricDefinition(
 
     /// This metric as a formula.
     public MetricDefinition asFormula() {
-        return new MetricDefinition(name, doc, unit, metric, true);
+        return new MetricDefinition(name, doc, unit, metric, true, restsOn);
+    }
+
+    /// This metric with the evidence that it [rests on][#restsOn]. Internal: may change in any release.
+    public MetricDefinition restingOn(Iterable<? extends Basis> evidence) {
+        return new MetricDefinition(name, doc, unit, metric, isFormula, ImmutableSet.copyOf(evidence));
     }
 
     /// The unit of a metric. Bounds on durations, ratios and sizes have to be written with a unit.
@@ -48,5 +61,11 @@ public record MetricDefinition(
         public String symbol() {
             return symbol;
         }
+    }
+
+    /// Internal: may change in any release.
+    @Override
+    public ImmutableSet<Basis> restsOn() {
+        return restsOn;
     }
 }

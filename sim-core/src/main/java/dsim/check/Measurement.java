@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /// The state of a [Metric] at one moment.
@@ -14,15 +15,27 @@ import java.util.OptionalDouble;
 /// @param isParted whether the metric consists of named numbers, even if there are none yet
 /// @param parts named numbers in a fixed order
 /// @param leftOut the running nodes that the metric is about, but has no sample of; a bound on it is then vacuous
+/// @param doubt why the metric has no value, although dsim has measured one
 public record Measurement(
         long samples,
         OptionalDouble value,
         boolean isParted,
         ImmutableMap<String, Double> parts,
-        ImmutableList<Address> leftOut) {
+        ImmutableList<Address> leftOut,
+        Optional<Doubt> doubt) {
 
     /// The state of a metric without samples.
     public static final Measurement NONE = new Measurement(0, OptionalDouble.empty(), false, ImmutableMap.of());
+
+    /// A state without a doubt.
+    public Measurement(
+            long samples,
+            OptionalDouble value,
+            boolean isParted,
+            ImmutableMap<String, Double> parts,
+            ImmutableList<Address> leftOut) {
+        this(samples, value, isParted, parts, leftOut, Optional.empty());
+    }
 
     /// A state that leaves out no node.
     public Measurement(long samples, OptionalDouble value, boolean isParted, ImmutableMap<String, Double> parts) {
@@ -56,6 +69,17 @@ public record Measurement(
 
     /// Returns this state with the given [#leftOut] nodes.
     public Measurement without(Iterable<Address> nodes) {
-        return new Measurement(samples, value, isParted, parts, ImmutableList.copyOf(nodes));
+        return new Measurement(samples, value, isParted, parts, ImmutableList.copyOf(nodes), doubt);
+    }
+
+    /// Returns a state with a doubt in place of these numbers. Internal: may change in any release.
+    public Measurement withheld(Doubt reason) {
+        return new Measurement(0, OptionalDouble.empty(), isParted, ImmutableMap.of(), leftOut, Optional.of(reason));
+    }
+
+    /// Internal: may change in any release.
+    @Override
+    public Optional<Doubt> doubt() {
+        return doubt;
     }
 }

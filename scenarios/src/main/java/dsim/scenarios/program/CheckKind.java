@@ -3,6 +3,7 @@ package dsim.scenarios.program;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.CheckDefinition;
+import dsim.check.Doubt;
 import dsim.check.Trigger;
 import dsim.scenarios.model.Check;
 import java.util.Optional;
@@ -10,13 +11,22 @@ import java.util.Optional;
 /// The evidence that a check judges: the events of an algorithm, the lines that programs print, the facts that the
 /// rules of `watch` find, or the whole run in a [Checker]. A check of programs declares its kind by implementing this
 /// interface in the factory of its condition. The defaults describe a check of an algorithm.
-public interface CheckKind extends Gap.Reader {
+public interface CheckKind {
 
-    /// The kind of an algorithm's checks. They see all events, so no gap concerns them.
+    /// The kind of an algorithm's checks. They see all events, so no doubt concerns them.
     CheckKind OF_ALGORITHM = _ -> false;
 
     static CheckKind of(Check<?> check) {
         return check.definition().condition() instanceof CheckKind kind ? kind : OF_ALGORITHM;
+    }
+
+    /// Whether the check reads the evidence that a doubt is about.
+    boolean restsOn(Doubt doubt);
+
+    /// Whether a pass rests on all the evidence. A check that looks for one line does not need the rest once it has
+    /// found that line.
+    default boolean needsEverything() {
+        return true;
     }
 
     /// Whether the check matches the lines that programs print.

@@ -6,7 +6,9 @@ import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
+import dsim.check.Basis;
 import dsim.check.Condition;
+import dsim.check.Doubt;
 import dsim.document.Status;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
@@ -88,8 +90,8 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
     }
 
     @Override
-    public boolean dependsOn(Gap gap) {
-        return gap.kind() == Gap.Kind.CUT_LINE;
+    public boolean restsOn(Doubt doubt) {
+        return doubt.about().contains(Basis.Common.LINE_ENDS);
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
+import dsim.check.Doubt;
 import dsim.fault.FaultReport;
 import dsim.scenarios.model.Scenario;
 import dsim.sim.socket.Machine;
@@ -16,7 +17,7 @@ import java.util.ServiceLoader;
 import java.util.function.Function;
 
 /// The programs of one run. This is the only way from a run to a process.
-public interface Programs extends AutoCloseable {
+public interface Programs extends Doubt.Source, AutoCloseable {
 
     /// The check that every scenario with programs has.
     String NO_EXCEPTION = "no-exception";
@@ -45,7 +46,7 @@ public interface Programs extends AutoCloseable {
     record Findings(
             ImmutableList<String> warnings,
             ImmutableList<String> idleRules,
-            ImmutableList<Gap> gaps,
+
             Optional<String> lockWaits,
             ImmutableList<String> ignored,
             ImmutableList<String> earlyDatagrams,
@@ -61,7 +62,6 @@ public interface Programs extends AutoCloseable {
                             .filter(warning -> !idleRules.contains(warning))
                             .collect(ImmutableList.toImmutableList()),
                     ImmutableList.of(),
-                    gaps,
                     lockWaits,
                     ignored,
                     earlyDatagrams,

@@ -4,8 +4,9 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import dsim.algorithm.MetricDefinition;
+import dsim.check.Doubt;
 import dsim.check.Measurement;
-import dsim.check.Metric;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /// The value of a metric.
@@ -15,12 +16,24 @@ import java.util.OptionalDouble;
 /// @param value the single value, if the metric has one
 /// @param isParted whether the metric has several named values
 /// @param parts the named values in a fixed order
+/// @param doubt why the metric has no value, if dsim has withheld it
 public record Measured(
         MetricDefinition.Unit unit,
         long samples,
         OptionalDouble value,
         boolean isParted,
-        ImmutableMap<String, Double> parts) {
+        ImmutableMap<String, Double> parts,
+        Optional<Doubt> doubt) {
+
+    /// A metric without a doubt.
+    public Measured(
+            MetricDefinition.Unit unit,
+            long samples,
+            OptionalDouble value,
+            boolean isParted,
+            ImmutableMap<String, Double> parts) {
+        this(unit, samples, value, isParted, parts, Optional.empty());
+    }
 
     /// Whether the parts are the points of a curve: their names are x values such as `0.25`.
     public boolean isCurve() {
@@ -38,9 +51,8 @@ public record Measured(
         return size < 0.001 ? 1 - (int) StrictMath.floor(StrictMath.log10(size)) : 3;
     }
 
-    static Measured of(MetricDefinition.Unit unit, Metric metric) {
-        Measurement now = metric.measurement();
-        return new Measured(unit, now.samples(), now.value(), now.isParted(), now.parts());
+    static Measured of(MetricDefinition.Unit unit, Measurement now) {
+        return new Measured(unit, now.samples(), now.value(), now.isParted(), now.parts(), now.doubt());
     }
 
     /// This metric under its name. A metric that is not [#isParted] is a plain number in JSON, so any parts of it
@@ -57,5 +69,11 @@ public record Measured(
 
     private Measured plain(OptionalDouble number) {
         return new Measured(unit, number.isPresent() ? samples : 0, number, false, ImmutableMap.of());
+    }
+
+    /// Internal: may change in any release.
+    @Override
+    public Optional<Doubt> doubt() {
+        return doubt;
     }
 }

@@ -12,6 +12,7 @@ import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.check.FinishedElection;
+import dsim.scenarios.run.judge.Doubts;
 import dsim.scenarios.run.judge.Ending;
 import dsim.scenarios.run.trail.Causes;
 import dsim.scenarios.run.trail.Trail;
@@ -36,6 +37,7 @@ import java.util.Optional;
 /// @param sections the sections that the algorithms add to the report
 /// @param theory the theoretical results that apply to the run, one sentence each
 /// @param warnings the limitations of the result, one sentence each
+/// @param doubts what dsim could only guess; the verdicts and metrics already allow for it
 /// @param thrown the exception of an actor that ended the run
 /// @param ending how the run has ended
 /// @param plannedFaults the number of faults that the scenario lists; the later faults were drawn from the seed
@@ -56,6 +58,7 @@ public record RunResult(
         ImmutableList<Section> sections,
         ImmutableList<String> theory,
         ImmutableList<String> warnings,
+        Doubts doubts,
         Optional<Throwable> thrown,
         Ending ending,
         int plannedFaults,
@@ -190,6 +193,7 @@ public record RunResult(
                     sections,
                     original.theory,
                     warnings,
+                    original.doubts,
                     original.thrown,
                     original.ending,
                     plannedFaults,

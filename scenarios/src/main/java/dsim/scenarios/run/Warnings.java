@@ -9,6 +9,7 @@ import dsim.scenarios.model.MetricPart;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.check.ProgramOverlay;
 import java.util.List;
+import java.util.Optional;
 
 /// Finds limitations of a result, such as checks that were never evaluated.
 public final class Warnings {
@@ -21,7 +22,9 @@ public final class Warnings {
         if (scenario.claims().isEmpty()) {
             warnings.add("the scenario has no checks, so every run passes");
         }
-        warnings.addAll(untested(verdicts)).addAll(unmeasured(scenario, metrics));
+        warnings.addAll(untested(verdicts))
+                .addAll(unmeasured(scenario, metrics))
+                .addAll(withheld(scenario, metrics));
         for (Group group : scenario.groups()) {
             if (scenario.hasPrograms() && group.program().transport().carriesSender()) {
                 warnings.add("group " + group.name() + " uses dsim's own wire format; 'explain " + group.algorithm()
@@ -42,11 +45,14 @@ public final class Warnings {
         ImmutableList.Builder<String> warnings = ImmutableList.builder();
         for (MetricDefinition measure : scenario.measures()) {
             Measured measured = metrics.get(measure.name());
-            if (measured != null && measured.value().isEmpty() && measure.metric() instanceof MetricPart part) {
+            if (measured == null || measured.doubt().isPresent()) {
+                continue;
+            }
+            if (measured.value().isEmpty() && measure.metric() instanceof MetricPart part) {
                 Measured whole = metrics.get(part.whole().name());
                 warnings.add(part.absenceAmong(
                         whole == null ? List.of() : whole.parts().keySet().asList()));
-            } else if (measured != null && measured.samples() == 0) {
+            } else if (measured.samples() == 0) {
                 warnings.add("'" + measure.name() + "' has no samples"
                         + (ProgramOverlay.METRICS.contains(measure) && !ProgramOverlay.isIn(scenario)
                                 ? ": programs need a watch rule with 'link' for it"
@@ -54,5 +60,16 @@ public final class Warnings {
             }
         }
         return warnings.build();
+    }
+
+    /// Gives the doubt in place of each number that the scenario asks for, but does not get.
+    static ImmutableList<String> withheld(Scenario scenario, ImmutableSortedMap<String, Measured> metrics) {
+        return scenario.measures().stream()
+                .map(MetricDefinition::name)
+                .flatMap(name -> Optional.ofNullable(metrics.get(name))
+                        .flatMap(Measured::doubt)
+                        .map(doubt -> "'" + name + "' has no value, because " + doubt.withAdvice())
+                        .stream())
+                .collect(ImmutableList.toImmutableList());
     }
 }

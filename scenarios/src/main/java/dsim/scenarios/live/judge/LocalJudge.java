@@ -182,6 +182,7 @@ final class LocalJudge implements TraceSink {
                 ImmutableList.of(),
                 Stream.concat(mismatches.warnings().stream(), warnings.all().stream())
                         .collect(ImmutableList.toImmutableList()),
+                counted.doubts(),
                 counted.thrown(),
                 counted.ending(),
                 counted.plannedFaults(),

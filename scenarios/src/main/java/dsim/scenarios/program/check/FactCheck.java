@@ -3,8 +3,8 @@ package dsim.scenarios.program.check;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.Condition;
+import dsim.check.Doubt;
 import dsim.scenarios.program.CheckKind;
-import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public record FactCheck(
     }
 
     @Override
-    public boolean dependsOn(Gap gap) {
-        return gap.facts().contains(fact);
+    public boolean restsOn(Doubt doubt) {
+        return doubt.about().contains(fact);
     }
 }

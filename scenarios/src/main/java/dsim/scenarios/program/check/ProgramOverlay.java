@@ -1,6 +1,7 @@
 package dsim.scenarios.program.check;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableIntArray;
 import dsim.algorithm.Aggregate;
@@ -10,6 +11,7 @@ import dsim.algorithm.advice.PassiveObserver;
 import dsim.algorithms.gossip.history.OverlayGraph;
 import dsim.algorithms.gossip.report.GossipAnswer;
 import dsim.algorithms.gossip.report.OverlayPictures;
+import dsim.check.Basis;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Emphasis;
@@ -34,8 +36,12 @@ public final class ProgramOverlay extends OverlayGraph implements StateSink {
 
     static final Aggregate<ProgramOverlay> AGGREGATE = new Aggregate<>(ProgramOverlay::new);
 
+    /// The facts that the overlay is built from.
+    public static final ImmutableSet<Basis> LINKS = ImmutableSet.of(WatchRule.Key.LINK, WatchRule.Key.UNLINK);
+
     /// The metrics that a run has if [#isIn] its scenario.
-    public static final ImmutableList<MetricDefinition> METRICS = metrics(AGGREGATE);
+    public static final ImmutableList<MetricDefinition> METRICS =
+            metrics(AGGREGATE).stream().map(metric -> metric.restingOn(LINKS)).collect(ImmutableList.toImmutableList());
 
     private final Set<String> allPeers = new LinkedHashSet<>();
 
@@ -61,6 +67,11 @@ public final class ProgramOverlay extends OverlayGraph implements StateSink {
     }
 
     private record Report(ProgramOverlay overlay) implements PassiveObserver {
+
+        @Override
+        public ImmutableSet<Basis> restsOn() {
+            return LINKS;
+        }
 
         @Override
         public ImmutableList<Section> sections() {

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithms.pickle.PythonText;
+import dsim.check.Doubt;
 import dsim.fault.FaultReport;
 import dsim.node.Behaviour;
 import dsim.scenarios.model.Group;
@@ -118,6 +119,19 @@ public final class ProcessPrograms implements Programs {
     }
 
     @Override
+    public List<Doubt> doubts() {
+        return edition().has(Behaviour.GAPS_IN_EVIDENCE) ? run.gaps().all() : List.of();
+    }
+
+    /// The earliest edition of the groups.
+    private ProgramSettings.Edition edition() {
+        return nodes.stream()
+                .map(node -> node.config().edition())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    @Override
     public Findings findings() {
         ImmutableList<String> idle = run.idleRules().warnings();
         ImmutableList.Builder<String> warnings =
@@ -130,17 +144,13 @@ public final class ProcessPrograms implements Programs {
                     + (count > 1 ? " and " + (count - 1) + " more" : "")
                     + ", of which records have no hash, so 'replay' cannot name an edit");
         }
-        ProgramSettings.Edition edition = nodes.stream()
-                .map(node -> node.config().edition())
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
+        ProgramSettings.Edition edition = edition();
         int unmatched = edition.has(Behaviour.OPTIONAL_RULES)
                 ? run.idleRules().indispensable()
                 : run.idleRules().count();
         return new Findings(
                 warnings.build(),
                 idle,
-                edition.has(Behaviour.GAPS_IN_EVIDENCE) ? run.gaps().all() : ImmutableList.of(),
                 run.lockWaits(),
                 run.ignored(),
                 host.map(Host::earlyDatagrams).orElse(ImmutableList.of()),

@@ -3,6 +3,9 @@ package dsim.scenarios.program.watch;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import dsim.actor.Address;
+import dsim.check.Basis;
+import dsim.check.Doubt;
 import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.WatchRule;
 import java.util.HashSet;
@@ -14,22 +17,22 @@ import java.util.Set;
 /// Collects the [gaps][Gap] of a run. For each node, it keeps only the first gap with the same advice.
 public final class Gaps {
 
-    private record Sort(String node, Gap.Kind kind, Set<WatchRule.Key> facts, String advice) {}
+    private record Sort(Address node, Doubt.Kind kind, Set<Basis> about, String advice) {}
 
     private record Lock(String node, String name) {}
 
-    private final Map<Sort, Gap> gaps = new LinkedHashMap<>();
-    private final Map<String, Gap> untilRestart = new LinkedHashMap<>();
+    private final Map<Sort, Doubt> gaps = new LinkedHashMap<>();
+    private final Map<String, Doubt> untilRestart = new LinkedHashMap<>();
     private final Set<Lock> acquired = new HashSet<>();
     private final Set<Lock> released = new LinkedHashSet<>();
 
-    public void add(Gap gap) {
-        gaps.putIfAbsent(new Sort(gap.node(), gap.kind(), gap.facts(), gap.advice()), gap);
+    public void add(Doubt gap) {
+        gaps.putIfAbsent(new Sort(gap.node(), gap.kind(), gap.about(), gap.advice()), gap);
     }
 
     /// Adds a gap that closes if its node starts again.
-    void addUntilRestart(Gap gap) {
-        untilRestart.put(gap.node(), gap);
+    void addUntilRestart(Doubt gap) {
+        untilRestart.put(gap.node().host(), gap);
     }
 
     void onStart(String node) {
@@ -46,12 +49,12 @@ public final class Gaps {
     }
 
     /// The gaps of the finished run.
-    public ImmutableList<Gap> all() {
+    public ImmutableList<Doubt> all() {
         untilRestart.values().forEach(this::add);
         for (Lock lock : Sets.difference(released, acquired)) {
-            add(new Gap(
+            add(Gap.of(
                     lock.node,
-                    Gap.Kind.MISSING,
+                    Doubt.Kind.MISSING,
                     ImmutableSet.of(WatchRule.Key.ACQUIRE),
                     "released " + lock.name + ", but never reported that it had acquired that lock",
                     "Let the rules with 'acquire' and 'release' match the two ends of each critical section"));

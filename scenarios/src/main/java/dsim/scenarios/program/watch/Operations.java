@@ -3,6 +3,7 @@ package dsim.scenarios.program.watch;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Observation;
+import dsim.check.Doubt;
 import dsim.check.Operation;
 import dsim.node.Behaviour;
 import dsim.scenarios.program.Gap;
@@ -194,9 +195,9 @@ final class Operations {
     private void cannotPlace(String op, String line) {
         boolean isAmbiguous = overlapping.contains(op);
         gaps.add(
-                new Gap(
+                Gap.of(
                         node,
-                        isAmbiguous ? Gap.Kind.MISLEADING : Gap.Kind.MISSING,
+                        isAmbiguous ? Doubt.Kind.MISLEADING : Doubt.Kind.MISSING,
                         ImmutableSet.of(WatchRule.Key.END),
                         "reported the answer '" + line + "', "
                                 + (isAmbiguous

@@ -5,14 +5,14 @@ import dsim.actor.Address;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
+import dsim.check.Basis;
 import dsim.check.Condition;
+import dsim.check.Doubt;
 import dsim.check.Judged;
 import dsim.check.Trigger;
 import dsim.document.Numbers;
 import dsim.node.Behaviour;
-import dsim.scenarios.model.Group;
 import dsim.scenarios.program.CheckKind;
-import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.LinePattern;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
@@ -78,8 +78,8 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
     }
 
     @Override
-    public boolean dependsOn(Gap gap) {
-        return gap.kind() == Gap.Kind.CUT_LINE && reads(Group.address(gap.node()));
+    public boolean restsOn(Doubt doubt) {
+        return doubt.about().contains(Basis.Common.LINE_ENDS) && reads(doubt.node());
     }
 
     @Override

@@ -21,6 +21,7 @@ import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.ProgramConfig;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Checker;
 import dsim.sim.Simulation;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
@@ -178,11 +179,15 @@ public final class Claims {
         return goals;
     }
 
-    /// The verdicts in the order of the scenario. The sinks must have learned of the end.
-    public List<Verdict> verdicts(Ending ending, long endNanos) {
+    /// The verdicts in the order of the scenario. The sinks must have learned of the end. The verdict of a checker
+    /// is only a placeholder, so no doubt applies to it yet.
+    public List<Verdict> verdicts(Ending ending, long endNanos, Doubts doubts) {
         long calmNanos = scenario.faults().end().toNanos();
         return claims.stream()
-                .map(claim -> ending.verdict(claim, endNanos, calmNanos))
+                .map(claim -> {
+                    Verdict verdict = ending.verdict(claim, endNanos, calmNanos);
+                    return Checker.of(claim.spec()).isPresent() ? verdict : doubts.qualified(claim.spec(), verdict);
+                })
                 .toList();
     }
 

@@ -48,6 +48,12 @@ record ReportMetrics(RunResult result, World world) {
             metrics.add(new Fact("", "requests", Requests.summary(result::requests)));
         }
         result.metrics().forEach((name, measured) -> {
+            if (measured.doubt().isPresent()) {
+                metrics.add(new Fact(name, "", value(measured)));
+                metrics.add(new Fact(
+                        "", name, "no value, because " + measured.doubt().get().reason()));
+                return;
+            }
             boolean isUnknown = world == World.LIVE && measured.samples() == 0; // only a simulation could tell
             boolean isIdle = measured.samples() == 0 && isOfPrograms(name);
             metrics.add(new Fact(name, IN_SENTENCE.contains(name) || isUnknown || isIdle ? "" : name, value(measured)));

@@ -1,11 +1,14 @@
 package dsim.scenarios.run.report;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.advice.AdvisingObserver;
 import dsim.algorithm.advice.AdvisingObserver.FoundNumber;
+import dsim.check.Doubt;
 import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Chart;
@@ -216,8 +219,16 @@ public final class RunReport {
                 .add(metrics.facts(), checks.judged())
                 .addAll(Iterables.filter(charts, Chart.class))
                 .addAll(remarks())
+                .addAll(doubts())
                 .add(footer(metrics), withNeededWarnings(Answer.in(List.of(answer(), chosenEnd()))))
                 .build();
+    }
+
+    /// The doubts for JSON. People read each doubt in the place of the number or verdict that it concerns.
+    private List<Section> doubts() {
+        ImmutableList<String> all =
+                ImmutableList.copyOf(Lists.transform(result.doubts().all(), Doubt::withAdvice));
+        return all.isEmpty() ? List.of() : List.of(new Value.Fields(() -> ImmutableMap.of("doubts", all)).asSection());
     }
 
     /// The theory and the warnings.

@@ -222,6 +222,7 @@ class StoryTest {
                 run.sections(),
                 run.theory(),
                 run.warnings(),
+                run.doubts(),
                 run.thrown(),
                 run.ending(),
                 run.plannedFaults(),

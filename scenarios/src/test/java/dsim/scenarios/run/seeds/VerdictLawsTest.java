@@ -330,6 +330,7 @@ class VerdictLawsTest {
                 run.sections(),
                 run.theory(),
                 run.warnings(),
+                run.doubts(),
                 run.thrown(),
                 run.ending(),
                 run.plannedFaults(),

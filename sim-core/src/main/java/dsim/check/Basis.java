@@ -1,0 +1,14 @@
+package dsim.check;
+
+/// A kind of evidence that checks, metrics and studies rest on, and that a [Doubt] may concern. A subject declares its
+/// own kinds in an enum.
+public interface Basis {
+
+    /// The kinds that belong to no single subject.
+    enum Common implements Basis {
+        /// The ends of the lines that a program prints.
+        LINE_ENDS,
+        /// The run as a whole. Every check rests on it, and so does the verdict of a run without checks.
+        WHOLE_RUN
+    }
+}
