@@ -233,8 +233,11 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
     }
 
     /// See [Builder#timeout].
-    public Optional<Duration> timeout(String metric, Record group) {
-        return Optional.ofNullable(parts.timeouts.get(metric)).map(timeout -> timeout.apply(parts.config.cast(group)));
+    ///
+    /// @param nodes the number of all nodes that run this algorithm
+    public Optional<Duration> timeout(String metric, Record group, int nodes) {
+        return Optional.ofNullable(parts.timeouts.get(metric))
+                .map(timeout -> timeout.apply(parts.config.cast(group), nodes));
     }
 
     /// See [Builder#sameForAllSeeds].
@@ -315,7 +318,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         private BiFunction<Deployment<C>, SharedAggregates, Supplier<ImmutableList<String>>> theory =
                 (_, _) -> ImmutableList::of;
         private Optional<Supplier<RequestTracker>> requests = Optional.empty();
-        private final Map<String, Function<C, Duration>> timeouts = new TreeMap<>();
+        private final Map<String, BiFunction<C, Integer, Duration>> timeouts = new TreeMap<>();
         private Function<C, Optional<String>> sameForAllSeeds = _ -> Optional.empty();
         private Optional<Supplier<Function<TraceEvent, Optional<String>>>> narrator = Optional.empty();
         private Function<Deployment<C>, Function<TraceEvent, Map<Address, Appearance>>> appearances =
@@ -600,6 +603,11 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
 
         @Override
         public Builder<C, M, T> timeout(String metric, Function<C, Duration> timeout) {
+            return timeoutBySize(metric, (group, _) -> timeout.apply(group));
+        }
+
+        /// Like [#timeout], for a time that also depends on the number of nodes that run the algorithm.
+        public Builder<C, M, T> timeoutBySize(String metric, BiFunction<C, Integer, Duration> timeout) {
             timeouts.put(metric, timeout);
             return this;
         }

@@ -29,8 +29,12 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
             @Param(value = "longest round trip; a silent node counts as dead", byDefault = "1.5s", min = "1ns")
             Duration answerWithin,
 
-            @Param(value = "how long to wait for the new leader before electing again", byDefault = "3s", min = "1ns")
-            Duration coordinatorWithin,
+            @Param(
+                    value = "how long to wait for the new leader before electing again",
+                    byDefault = "3s",
+                    min = "1ns",
+                    absent = "auto")
+            Optional<Duration> coordinatorWithin,
 
             @Param(value = "pause between probes of the leader", byDefault = "1s", min = "1ns", absent = "never")
             Optional<Duration> probeEvery,
@@ -53,7 +57,12 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
         }
 
         public Config {
-            ElectionOptions.checkWaits(answerWithin, coordinatorWithin);
+            coordinatorWithin.ifPresent(wait -> ElectionOptions.checkWaits(answerWithin, wait));
+        }
+
+        /// Returns how long a node waits for the new leader.
+        Duration leaderWithin() {
+            return coordinatorWithin.orElseGet(() -> automaticWait(answerWithin));
         }
 
         /// Returns how long two nodes may lead at once during a handover, if messages keep to `answerWithin`. Without
@@ -88,7 +97,8 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                 .include(ElectionDescription.revisedCount(4))
                 .include(ElectionDescription.among(
                         BullyMessage.class, new BullyMessage.StartElection(), Config::options))
-                .include(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
+                .include(ElectionDescription.of(
+                        (config, _) -> config.handoverWithin(), BullyMessage.COUNTED, BullyMessage.PROBES))
                 .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))
                 .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
                 .observedTheory(BullyTheory::of)
@@ -111,7 +121,11 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
 
     @Override
     public ImmutableList<Contender> underLoss() {
-        // The winner asks all higher nodes at once.
-        return Contender.withTimeouts(closedForms().algorithm(), "bully", _ -> 1);
+        return Contender.withTimeouts(closedForms().algorithm(), "bully", (answer, _) -> automaticWait(answer));
+    }
+
+    /// The winner asks all higher nodes at once, so the wait does not grow with the group.
+    private static Duration automaticWait(Duration answerWithin) {
+        return ElectionOptions.automaticWait(answerWithin, 1);
     }
 }

@@ -168,7 +168,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
 
     private void onOk() {
         if (timer.isFor(Timer.ANSWER_TIMEOUT)) {
-            timer.set(Timer.COORDINATOR_TIMEOUT, config.coordinatorWithin());
+            timer.set(Timer.COORDINATOR_TIMEOUT, config.leaderWithin());
         }
     }
 

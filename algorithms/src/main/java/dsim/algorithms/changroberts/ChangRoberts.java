@@ -60,7 +60,8 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
                 .include(ElectionDescription.revisedCount(4))
                 .include(ElectionDescription.among(
                         ChangRobertsMessage.class, new ChangRobertsMessage.StartElection(), Config::options))
-                .include(ElectionDescription.of(_ -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))
+                .include(
+                        ElectionDescription.of((_, _) -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))
                 .metric(ElectionDescription.firstElection(ChangRobertsMessage.class, ImmutableMap.of()))
                 .observedTheory(ChangRobertsTheory::of)
                 .appearances(ElectionAppearances::onRing)

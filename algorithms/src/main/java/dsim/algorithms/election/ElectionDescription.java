@@ -32,6 +32,7 @@ import dsim.codec.Transport;
 import dsim.fault.FaultKind;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -42,11 +43,12 @@ public final class ElectionDescription {
 
     /// Identity, role, checks and metrics.
     ///
-    /// @param handoverWithin how long two nodes of a group may lead at once during a handover
+    /// @param handoverWithin how long two nodes of a group may lead at once during a handover, given the number of all
+    /// nodes
     /// @param counted the messages of an election, each with the word under which it is counted
     /// @param others further messages that are counted, but not in the total
     public static <C extends Record, M, T> Consumer<AlgorithmDefinition.Builder<C, M, T>> of(
-            Function<C, Duration> handoverWithin,
+            BiFunction<C, Integer, Duration> handoverWithin,
             ImmutableMap<Class<?>, String> counted,
             ImmutableMap<Class<?>, String> others) {
         return election -> election.identity(ProcessId.class)
@@ -97,7 +99,7 @@ public final class ElectionDescription {
                         Unit.SECONDS,
                         "longest time from a missed leader until all nodes agree",
                         LeaderlessPeriods::duration))
-                .timeout("election.duration", handoverWithin)
+                .timeoutBySize("election.duration", handoverWithin)
                 .metric(LeaderlessPeriods.OF_RUN.metric(
                         "election.count",
                         Unit.COUNT,
@@ -127,9 +129,9 @@ public final class ElectionDescription {
                 shared -> new FirstElection(shared.of(Leadership.OF_RUN), messages, others));
     }
 
-    private static <C> Duration longest(Deployment<C> run, Function<C, Duration> handoverWithin) {
+    private static <C> Duration longest(Deployment<C> run, BiFunction<C, Integer, Duration> handoverWithin) {
         return run.groups().stream()
-                .map(group -> handoverWithin.apply(group.config()))
+                .map(group -> handoverWithin.apply(group.config(), run.nodes().size()))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
     }

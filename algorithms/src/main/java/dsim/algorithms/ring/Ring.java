@@ -28,8 +28,12 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
             @Param(value = "longest round trip; a silent node is skipped", byDefault = "500ms", min = "1ns")
             Duration answerWithin,
 
-            @Param(value = "how long to wait for the new leader before electing again", byDefault = "10s", min = "1ns")
-            Duration coordinatorWithin,
+            @Param(
+                    value = "how long to wait for the new leader before electing again",
+                    byDefault = "10s",
+                    min = "1ns",
+                    absent = "auto")
+            Optional<Duration> coordinatorWithin,
 
             @Param(value = "pause between probes of the leader", min = "1ns", absent = "never")
             Optional<Duration> probeEvery,
@@ -52,7 +56,12 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
         }
 
         public Config {
-            ElectionOptions.checkWaits(answerWithin, coordinatorWithin);
+            coordinatorWithin.ifPresent(wait -> ElectionOptions.checkWaits(answerWithin, wait));
+        }
+
+        /// Returns how long a node waits for the new leader on a ring of some size.
+        Duration leaderWithin(int nodes) {
+            return coordinatorWithin.orElseGet(() -> automaticWait(answerWithin, nodes));
         }
     }
 
@@ -78,7 +87,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .include(ElectionDescription.revisedCount(5))
                 .revision(6, "a process that starts during an election asks for the leader again")
                 .include(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
-                .include(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
+                .include(ElectionDescription.of(Config::leaderWithin, RingMessage.COUNTED, RingMessage.OTHERS))
                 .metric(ElectionDescription.firstElection(RingMessage.class, RingMessage.OTHERS))
                 .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
                 .report("slow-laps", SlowLaps::new)
@@ -100,7 +109,11 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
 
     @Override
     public ImmutableList<Contender> underLoss() {
-        // A lap may have to wait at every node.
-        return Contender.withTimeouts(closedForms().algorithm(), "ring", live -> live);
+        return Contender.withTimeouts(closedForms().algorithm(), "ring", Ring::automaticWait);
+    }
+
+    /// A lap may have to wait for each of the other nodes.
+    private static Duration automaticWait(Duration answerWithin, int nodes) {
+        return ElectionOptions.automaticWait(answerWithin, Math.max(1, nodes - 1));
     }
 }

@@ -42,7 +42,7 @@ final class SlowLaps implements ReportObserver, MessageSink {
 
     private void onReturn(Address starter, long lapNanos) {
         for (Deployment.NodeGroup<Ring.Config> group : run.groups()) {
-            long timeoutNanos = group.config().coordinatorWithin().toNanos();
+            long timeoutNanos = group.config().leaderWithin(run.nodes().size()).toNanos();
             if (lapNanos >= timeoutNanos && group.nodes().contains(starter)) {
                 advice = ImmutableList.of(Emphasis.OBSTACLE.of("A lap of the ring takes "
                         + Numbers.seconds(Numbers.inSeconds(lapNanos))

@@ -68,7 +68,8 @@ class BullyElectionTest {
     private BullyElection node = node(3, config(InitialLeader.HIGHEST), context);
 
     private static Bully.Config config(InitialLeader initialLeader) {
-        return new Bully.Config(ANSWER, COORDINATOR, Optional.of(PROBE), initialLeader, USUAL, Bully.Config.Bug.NONE);
+        return new Bully.Config(
+                ANSWER, Optional.of(COORDINATOR), Optional.of(PROBE), initialLeader, USUAL, Bully.Config.Bug.NONE);
     }
 
     private static BullyElection node(int k, Bully.Config config, Context<BullyMessage, Timer> context) {
@@ -138,7 +139,7 @@ class BullyElectionTest {
         ElectionOptions waits =
                 new ElectionOptions(false, IdOrder.LARGEST, Transport.Kind.DATAGRAM, false, Optional.empty());
         Bully.Config silent = new Bully.Config(
-                ANSWER, COORDINATOR, Optional.of(PROBE), InitialLeader.NONE, waits, Bully.Config.Bug.NONE);
+                ANSWER, Optional.of(COORDINATOR), Optional.of(PROBE), InitialLeader.NONE, waits, Bully.Config.Bug.NONE);
 
         node(3, silent, context).onStart();
 
@@ -405,7 +406,12 @@ class BullyElectionTest {
     @Test
     void setsNoTimerWithoutProbes() {
         Bully.Config quiet = new Bully.Config(
-                ANSWER, COORDINATOR, Optional.empty(), InitialLeader.HIGHEST, USUAL, Bully.Config.Bug.NONE);
+                ANSWER,
+                Optional.of(COORDINATOR),
+                Optional.empty(),
+                InitialLeader.HIGHEST,
+                USUAL,
+                Bully.Config.Bug.NONE);
 
         node(3, quiet, context).onStart();
 
@@ -534,7 +540,12 @@ class BullyElectionTest {
         ElectionOptions ifLate =
                 new ElectionOptions(false, IdOrder.LARGEST, Transport.Kind.DATAGRAM, true, Optional.empty());
         Bully.Config config = new Bully.Config(
-                ANSWER, COORDINATOR, Optional.of(PROBE), InitialLeader.NONE, ifLate, Bully.Config.Bug.NONE);
+                ANSWER,
+                Optional.of(COORDINATOR),
+                Optional.of(PROBE),
+                InitialLeader.NONE,
+                ifLate,
+                Bully.Config.Bug.NONE);
 
         new BullyElection(THREE, electorate(5), config, context).onStart();
         RecordingContext<BullyMessage, Timer> nextLife = context.afterCrash();

@@ -44,7 +44,7 @@ class BullyGroupTest {
         Electorate electorate = electorate(order, (int) rng.between(4, 9));
         Bully.Config config = new Bully.Config(
                 ANSWER,
-                COORDINATOR,
+                Optional.of(COORDINATOR),
                 Optional.of(PROBE),
                 rng.pick(List.of(InitialLeader.values())),
                 USUAL,

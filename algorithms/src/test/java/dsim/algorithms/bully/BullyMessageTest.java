@@ -40,7 +40,7 @@ class BullyMessageTest {
     void isHandledByANode() {
         Bully.Config config = new Bully.Config(
                 Duration.ofSeconds(1),
-                Duration.ofSeconds(5),
+                Optional.of(Duration.ofSeconds(5)),
                 Optional.empty(),
                 InitialLeader.HIGHEST,
                 USUAL,

@@ -31,7 +31,7 @@ class BullyNarrationTest {
         int n = electorate.members().size();
         Bully.Config config = new Bully.Config(
                 Duration.ofSeconds(1),
-                Duration.ofSeconds(5),
+                Optional.of(Duration.ofSeconds(5)),
                 Optional.of(Duration.ofSeconds(1)),
                 InitialLeader.HIGHEST,
                 USUAL,

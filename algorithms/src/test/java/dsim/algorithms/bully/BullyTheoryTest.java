@@ -151,7 +151,7 @@ class BullyTheoryTest {
         Measurement(Electorate electorate, Refusal refusal) {
             Bully.Config config = new Bully.Config(
                     Duration.ofSeconds(1),
-                    Duration.ofSeconds(5),
+                    Optional.of(Duration.ofSeconds(5)),
                     Optional.empty(),
                     InitialLeader.HIGHEST,
                     USUAL,

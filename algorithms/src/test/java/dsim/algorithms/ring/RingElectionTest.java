@@ -74,7 +74,7 @@ class RingElectionTest {
     private static Ring.Config config(InitialLeader initialLeader) {
         return new Ring.Config(
                 ANSWER,
-                COORDINATOR,
+                Optional.of(COORDINATOR),
                 Optional.of(PROBE),
                 initialLeader,
                 USUAL,
@@ -464,7 +464,7 @@ class RingElectionTest {
                 new ElectionOptions(false, IdOrder.LARGEST, Transport.Kind.DATAGRAM, true, Optional.empty());
         Ring.Config config = new Ring.Config(
                 ANSWER,
-                COORDINATOR,
+                Optional.of(COORDINATOR),
                 Optional.of(PROBE),
                 InitialLeader.NONE,
                 ifLate,
@@ -543,7 +543,7 @@ class RingElectionTest {
                 electorate(5),
                 new Ring.Config(
                         ANSWER,
-                        COORDINATOR,
+                        Optional.of(COORDINATOR),
                         Optional.empty(),
                         InitialLeader.HIGHEST,
                         USUAL,
@@ -577,7 +577,7 @@ class RingElectionTest {
                 electorate(5),
                 new Ring.Config(
                         ANSWER,
-                        COORDINATOR,
+                        Optional.of(COORDINATOR),
                         Optional.of(PROBE),
                         InitialLeader.NONE,
                         quiet,

@@ -44,7 +44,7 @@ class RingGroupTest {
         Electorate electorate = electorate(order, (int) rng.between(4, 9));
         Ring.Config config = new Ring.Config(
                 ANSWER,
-                LAP,
+                Optional.of(LAP),
                 Optional.of(PROBE),
                 rng.pick(List.of(InitialLeader.values())),
                 USUAL,

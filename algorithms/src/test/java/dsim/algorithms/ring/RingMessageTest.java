@@ -45,7 +45,7 @@ class RingMessageTest {
     void isHandledByANode() {
         Ring.Config config = new Ring.Config(
                 Duration.ofMillis(100),
-                Duration.ofMinutes(1),
+                Optional.of(Duration.ofMinutes(1)),
                 Optional.empty(),
                 InitialLeader.HIGHEST,
                 USUAL,

@@ -32,7 +32,7 @@ class RingNarrationTest {
         int n = electorate.members().size();
         Ring.Config config = new Ring.Config(
                 Duration.ofMillis(500),
-                Duration.ofMinutes(1),
+                Optional.of(Duration.ofMinutes(1)),
                 Optional.empty(),
                 InitialLeader.HIGHEST,
                 USUAL,

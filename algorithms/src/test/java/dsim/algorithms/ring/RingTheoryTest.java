@@ -95,7 +95,7 @@ class RingTheoryTest {
         int n = electorate.members().size();
         Ring.Config config = new Ring.Config(
                 Duration.ofMillis(100),
-                Duration.ofMinutes(1),
+                Optional.of(Duration.ofMinutes(1)),
                 Optional.empty(),
                 InitialLeader.HIGHEST,
                 USUAL,

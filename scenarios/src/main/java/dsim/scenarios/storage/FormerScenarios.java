@@ -15,7 +15,7 @@ import java.net.URL;
 public record FormerScenarios(Build build, ResourceLoader today) implements ResourceLoader {
 
     private static final ImmutableList<String> RELEASES =
-            ImmutableList.of("0.9.0", "0.10.0", "0.11.0", "0.14.0", "0.15.0", "0.16.0", "0.22.0");
+            ImmutableList.of("0.9.0", "0.10.0", "0.11.0", "0.14.0", "0.15.0", "0.16.0", "0.22.0", "0.23.0");
 
     /// Whether the files of a build's release are kept.
     public static boolean areKept(Build build) {

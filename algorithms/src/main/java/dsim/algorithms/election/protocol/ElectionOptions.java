@@ -36,6 +36,13 @@ public record ElectionOptions(
         return electOnStart || (electIfLate && isLate);
     }
 
+    /// The value `auto` of `coordinator-within`: twice as long as the awaited answers may take.
+    ///
+    /// @param answersInTurn how many answers may be awaited one after the other before the leader is announced
+    public static Duration automaticWait(Duration answerWithin, int answersInTurn) {
+        return answerWithin.multipliedBy(2L * answersInTurn);
+    }
+
     /// Checks that an answer can arrive before the announcement is given up.
     ///
     /// @throws IllegalArgumentException if `coordinatorWithin` is not longer than `answerWithin`

@@ -1,15 +1,16 @@
 package dsim.algorithms.election.study;
 
 import com.google.common.collect.ImmutableList;
-import java.util.function.IntUnaryOperator;
+import java.time.Duration;
+import java.util.function.BiFunction;
 
 /// An algorithm with the settings in which the study under loss runs it.
 ///
 /// @param algorithm its name in tables
 /// @param run its name in scenarios
-/// @param answersInTurn for a number of live nodes, how many answers may be awaited one after the other while a node
-///     waits for the leader
-public record Contender(String algorithm, String run, Detection detection, IntUnaryOperator answersInTurn) {
+/// @param automaticWait the value of `coordinator-within: auto`, given `answer-within` and the number of all nodes
+public record Contender(
+        String algorithm, String run, Detection detection, BiFunction<Duration, Integer, Duration> automaticWait) {
 
     /// How a node finds out that another node does not answer.
     public enum Detection {
@@ -22,15 +23,16 @@ public record Contender(String algorithm, String run, Detection detection, IntUn
     }
 
     /// An algorithm with timeouts, without and with probes.
-    public static ImmutableList<Contender> withTimeouts(String algorithm, String run, IntUnaryOperator answersInTurn) {
+    public static ImmutableList<Contender> withTimeouts(
+            String algorithm, String run, BiFunction<Duration, Integer, Duration> automaticWait) {
         return ImmutableList.of(
-                new Contender(algorithm, run, Detection.TIMEOUTS, answersInTurn),
-                new Contender(algorithm, run, Detection.PROBES, answersInTurn));
+                new Contender(algorithm, run, Detection.TIMEOUTS, automaticWait),
+                new Contender(algorithm, run, Detection.PROBES, automaticWait));
     }
 
     /// An algorithm that never gives up waiting.
     public static Contender withoutTimeouts(String algorithm, String run) {
-        return new Contender(algorithm, run, Detection.NONE, _ -> 0);
+        return new Contender(algorithm, run, Detection.NONE, (_, _) -> Duration.ZERO);
     }
 
     boolean hasProbes() {

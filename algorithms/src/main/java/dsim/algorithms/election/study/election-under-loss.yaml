@@ -16,7 +16,7 @@ nodes:
   p:
     run: bully
     count: 9
-    params: {initial-leader: highest, answer-within: 10ms, coordinator-within: 20ms, probe-every: 1s}
+    params: {initial-leader: highest, answer-within: 10ms, coordinator-within: auto, probe-every: 1s}
 
 faults: [{at: 1us, crash: leader}]
 workload: [{at: 2us, do: elect, node: p1}]

@@ -68,8 +68,13 @@ public record SweepPoint(
         }
         String whole = metric.replaceFirst("\\.(min|mean|max|longest)$", "");
         return scenario.groups().stream()
-                .flatMap(group ->
-                        group.algorithm().timeout(whole, group.program().config()).stream())
+                .flatMap(group -> group
+                        .algorithm()
+                        .timeout(
+                                whole,
+                                group.program().config(),
+                                scenario.deployment(group.algorithm()).nodes().size())
+                        .stream())
                 .max(Comparator.naturalOrder())
                 .map(timeout -> Numbers.inSeconds(timeout.toNanos()))
                 .orElse(0.0);
