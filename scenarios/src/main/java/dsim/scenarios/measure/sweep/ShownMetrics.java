@@ -4,11 +4,13 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.measure.sweep.SweepReport.Point;
+import dsim.scenarios.run.seeds.RunSummary;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// The metrics that a sweep shows. The time of a file's distribution is only the time of the slowest group, so the
-/// times of the groups take its place, and it comes last.
+/// times of the groups take its place, and it comes last. A tally, such as `messages.by-type`, is followed by a column
+/// for each of its parts.
 ///
 /// @param all the metrics of the whole report
 /// @param brief the metrics of the short answer
@@ -28,16 +30,31 @@ record ShownMetrics(ImmutableList<String> all, ImmutableList<String> brief, Immu
                 .distinct()
                 .collect(toImmutableList());
         int columns = Math.min(all.size(), Math.max(BRIEF_COLUMNS, leading.size()));
-        return new ShownMetrics(all, all.subList(0, columns), leading);
+        return new ShownMetrics(withTallies(all, points), withTallies(all.subList(0, columns), points), leading);
+    }
+
+    private static ImmutableList<String> withTallies(List<String> metrics, List<Point> points) {
+        return metrics.stream()
+                .flatMap(metric -> Stream.concat(
+                        Stream.of(metric),
+                        RunSummary.isTally(metric)
+                                ? parts(metric, points).stream().sorted()
+                                : Stream.empty()))
+                .distinct()
+                .collect(toImmutableList());
     }
 
     /// The parts of a metric that has a part for each group; otherwise the metric itself.
     private static Stream<String> byGroup(String metric, List<Point> points) {
-        List<String> parts = points.stream()
+        List<String> parts = metric.equals(DISTRIBUTION_TIME) ? parts(metric, points) : List.of();
+        return parts.isEmpty() ? Stream.of(metric) : parts.stream();
+    }
+
+    private static List<String> parts(String metric, List<Point> points) {
+        return points.stream()
                 .flatMap(point -> point.values().keySet().stream())
-                .filter(name -> metric.equals(DISTRIBUTION_TIME) && name.startsWith(metric + "."))
+                .filter(name -> name.startsWith(metric + "."))
                 .distinct()
                 .toList();
-        return parts.isEmpty() ? Stream.of(metric) : parts.stream();
     }
 }

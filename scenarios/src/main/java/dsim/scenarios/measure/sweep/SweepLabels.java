@@ -1,5 +1,7 @@
 package dsim.scenarios.measure.sweep;
 
+import dsim.scenarios.run.seeds.RunSummary;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +23,15 @@ final class SweepLabels {
     static String metric(String name) {
         String ofGroup = ShownMetrics.DISTRIBUTION_TIME + ".";
         return name.startsWith(ofGroup) ? name.substring(ofGroup.length()) + " time" : name.replace('.', ' ');
+    }
+
+    /// The heading of a metric's column. Beside the column of its tally, a part needs only its own name, such as "OK".
+    static String column(String name, List<String> columns) {
+        return columns.stream()
+                .filter(whole -> RunSummary.isTally(whole) && name.startsWith(whole + "."))
+                .findFirst()
+                .map(whole -> name.substring(whole.length() + 1))
+                .orElse(metric(name));
     }
 
     /// Such as "number of nodes" for `nodes.p.count`. The group is named only if there are several.
