@@ -19,6 +19,9 @@ record Look(Colour colour, String dash, String outline) {
         "m-3.4 -3.4l6.8 6.8m0 -6.8l-6.8 6.8",
     };
 
+    /// A cross that is larger than every mark, so that it is visible on top of a mark.
+    static final Look FLAG = new Look(Colour.INK, DASHES[0], "m-7 -7l14 14m0 -14l-14 14");
+
     /// The style of the series with an index, from 0.
     static Look of(int index) {
         int turn = Math.floorMod(index, OUTLINES.length);
@@ -32,7 +35,12 @@ record Look(Colour colour, String dash, String outline) {
 
     /// This style with a dashed line.
     Look dashed() {
-        return new Look(colour, DASHES[1], outline);
+        return withDashes(1);
+    }
+
+    /// This style with the dash pattern of a number. The number 0 gives a solid line.
+    Look withDashes(int number) {
+        return new Look(colour, DASHES[Math.floorMod(number, DASHES.length)], outline);
     }
 
     /// Draws a line.

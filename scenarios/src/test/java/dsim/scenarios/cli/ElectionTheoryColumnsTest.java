@@ -1,6 +1,8 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.MoreCollectors;
 import dsim.scenarios.testkit.Shell;
@@ -8,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -82,6 +86,28 @@ class ElectionTheoryColumnsTest {
 
         assertEquals(List.of(4, 5, 1, 4, 1, 1, 1, 2, 5), column(rows, "elections"));
         assertEquals(List.of(0, 0, 0, 0, 0, 0, 0, 0, 0), column(rows, "difference"));
+    }
+
+    /// Each case whose cost depends on the starter gets a second line. The ring costs the same for each starter.
+    @Test
+    void areDrawnWithTheBestCase() {
+        String figure = Shell.in(directory)
+                .run("measure", "elections", "--sizes", "4,5", "--svg", "-")
+                .out();
+
+        assertTrue(figure.contains("Bully, best case: m + 1"), figure);
+        assertFalse(figure.contains("ring, best case"), figure);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'4,8', false", "'16,17,18', true"})
+    void explainTheGrowthOnlyBesideItsColumn(String sizes, boolean hasColumn) {
+        String report = Shell.in(directory)
+                .run("measure", "elections", "--sizes", sizes, "--seeds", "1", "--details")
+                .out();
+
+        assertEquals(hasColumn, report.contains(" growth"));
+        assertEquals(hasColumn, report.contains("Growth:"));
     }
 
     private static List<Integer> column(JsonNode rows, String key) {

@@ -135,8 +135,8 @@ class ElectionsUnderLossTest {
     @CsvSource(delimiter = '|', textBlock = """
         Bully         | nodes.p.params.probe-every=never
         Bully+probes  | nodes.p.run=bully
-        ring          | nodes.p.run=ring;nodes.p.params.coordinator-within=160ms;nodes.p.params.probe-every=never
-        ring+probes   | nodes.p.run=ring;nodes.p.params.coordinator-within=160ms
+        ring          | nodes.p.run=ring;nodes.p.params.probe-every=never
+        ring+probes   | nodes.p.run=ring
         Chang–Roberts | nodes.p={run: chang-roberts, count: 8, params: {elect-on-start: false}};faults=[];expect=[]
         """)
     void equalsASweepOfTheShippedScenario(String algorithm, String values) {
@@ -176,9 +176,59 @@ class ElectionsUnderLossTest {
     void givesTheRingTimeForItsLap(int live, int millis) {
         JsonNode report = json("--loss 0%,100% --seeds 1 --sizes " + live);
 
-        assertTrue(report.get("next").get(0).asString().contains("coordinator-within=20ms"));
-        assertTrue(report.get("next").get(2).asString().contains("coordinator-within=" + millis + "ms"));
-        assertTrue(report.get("notes").toString().contains(" " + millis + " ms"));
+        assertTrue(report.get("notes").toString().contains(" 20 ms (Bully), " + millis + " ms (ring)"));
+        for (String timeout : List.of("ring " + millis, "bully 20")) {
+            List<String> words = Splitter.on(' ').splitToList(timeout);
+            String run = "run election-under-loss --loss 20% --nodes " + (live + 1) + " --set nodes.p.run="
+                    + words.getFirst();
+            assertEquals(digest(run + " --coordinator-within " + words.getLast() + "ms"), digest(run), timeout);
+        }
+    }
+
+    private String digest(String command) {
+        return report(command).required("digest").asString();
+    }
+
+    private JsonNode report(String command) {
+        return new ObjectMapper()
+                .readTree(Shell.in(directory)
+                        .run((command + " --json").split(" ", -1))
+                        .out());
+    }
+
+    /// A lap and its announcement cost 2m + 1 messages.
+    @ParameterizedTest
+    @ValueSource(ints = {15, 64})
+    void letsALargeRingAgreeInTheShippedScenario(int m) {
+        JsonNode run = report("run election-under-loss --loss 0% --set nodes.p.run=ring --nodes " + (m + 1));
+
+        assertEquals("pass", run.required("verdict").asString());
+        assertEquals(2 * m + 1, run.at("/metrics/election.messages/value").asInt());
+    }
+
+    @Test
+    void leadsWithMessagesAgainstNodesIfThereAreSeveralSizes() throws IOException {
+        String text = measure("--loss 0%,20% --sizes 2,3,4,5 --seeds 1..10 --brief --svg main.svg --html page.html")
+                .out();
+
+        assertTrue(text.lines().count() <= 40 && text.lines().allMatch(line -> line.length() <= 80), text);
+        assertTrue(
+                Pattern.compile("0 %\\s+Bully\\s+6.0\\s+12.0\\s+20.0\\s+30.0\\n", Pattern.UNICODE_CHARACTER_CLASS)
+                        .matcher(text)
+                        .find(),
+                text);
+        String figure = Files.readString(directory.resolve("main.svg")).replace('\u00a0', ' ');
+        for (String label :
+                List.of("number of live nodes", "ring, 0 % loss", "ring, 20 % loss", "not all runs agreed")) {
+            assertTrue(figure.contains(label), label);
+        }
+        String page = Files.readString(directory.resolve("page.html"));
+        assertEquals(2, page.substring(0, page.indexOf("More charts")).split("<figure", -1).length);
+    }
+
+    @Test
+    void marksNoPointIfAllRunsAgree() {
+        assertFalse(measure("--loss 0% --sizes 2,3 --seeds 1..2 --svg -").out().contains("not all runs agreed"));
     }
 
     @Test
@@ -188,7 +238,7 @@ class ElectionsUnderLossTest {
                 .out();
         String notes = json("--loss 0% --sizes 2 --seeds 1").get("notes").toString();
 
-        for (String key : List.of("stop: .at", "latency", "answer-within", "coordinator-within", "probe-every")) {
+        for (String key : List.of("stop: .at", "latency", "answer-within", "probe-every")) {
             Matcher time = Pattern.compile(key + ": (\\d+)(m?s)").matcher(file);
             assertTrue(time.find() && notes.contains(" " + time.group(1) + " " + time.group(2)), key);
         }

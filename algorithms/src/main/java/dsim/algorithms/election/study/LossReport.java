@@ -51,16 +51,23 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                         Multimaps.index(results, result -> result.trial().live()))
                 .values();
         ImmutableList<String> conclusions = isComplete
-                ? bySize.stream()
-                        .flatMap(ofSize -> shortConclusion(ofSize, bySize.size() > 1))
-                        .collect(ImmutableList.toImmutableList())
+                ? shortConclusion(Iterables.getLast(bySize), bySize.size() > 1)
                 : ImmutableList.of("The study was interrupted, so some seeds are missing.");
+        Answer answer = new Answer(conclusions, ImmutableList.of()).leadingWith(conclusions.size());
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        ImmutableList.Builder<Section> evidence = ImmutableList.builder();
+        Optional<Section> lastShown = Optional.empty();
+        if (bySize.size() > 1) {
+            SizesUnderLoss overview = new SizesUnderLoss(results, runs);
+            Section legend = new Paragraphs("", "", ImmutableList.of(overview.legend()));
+            sections.add(overview.chart(), overview.table(), legend);
+            answer = answer.showing(overview.table(), legend);
+            lastShown = Optional.of(legend);
+        } else {
+            answer = answer.showing(summary(results));
+        }
         for (List<LossResult> ofSize : bySize) {
             sections.add(
                     timeAgreedChart(ofSize), totalMessagesChart(ofSize), agreementChart(ofSize), messagesChart(ofSize));
-            evidence.add(summary(ofSize));
         }
         for (List<LossResult> ofSize : bySize) {
             sections.add(
@@ -69,7 +76,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                             "Conclusion for " + nodes(ofSize),
                             isComplete
                                     ? conclusionsByLoss(ofSize).stream()
-                                            .map(each -> String.join(" ", each))
+                                            .map(each -> String.join(" ", each.sentences()))
                                             .distinct()
                                             .collect(ImmutableList.toImmutableList())
                                     : conclusions),
@@ -77,10 +84,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                     wholeRun(ofSize));
         }
         bySize.forEach(ofSize -> sections.add(messagesByKind(ofSize)));
-        sections.add(
-                Facts.topLevel(new Facts.Fact("starter", "", starterWord())),
-                notes(bySize),
-                new Answer(conclusions, evidence.build()).leadingWith(conclusions.size()));
+        sections.add(Facts.topLevel(new Facts.Fact("starter", "", starterWord())), notes(bySize), answer);
         Document report = new Document(
                         "Elections under loss: the " + starterWord() + " live node starts",
                         Status.NONE,
@@ -89,7 +93,10 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                         Optional.of(data()),
                         ImmutableList.of())
                 .presented(plain -> plain.with(Wish.ALL_ROWS));
-        return hasRoomForCommand() ? report : report.presented(plain -> plain.with(Wish.NEXT_ONLY_IN_DETAILS));
+        Document folded = lastShown
+                .map(last -> report.presented(plain -> plain.withFoldAfter(last)))
+                .orElse(report);
+        return hasRoomForCommand() ? folded : folded.presented(plain -> plain.with(Wish.NEXT_ONLY_IN_DETAILS));
     }
 
     private boolean hasRoomForCommand() {
@@ -105,20 +112,26 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 .limit(hasRoomForCommand() ? 1 : results.size());
     }
 
-    private static List<ImmutableList<String>> conclusionsByLoss(List<LossResult> ofSize) {
+    private static List<LossConclusion> conclusionsByLoss(List<LossResult> ofSize) {
         return Multimaps.asMap(Multimaps.index(ofSize, result -> result.trial().loss())).values().stream()
-                .map(rivals -> new LossConclusion(rivals).sentences())
+                .map(LossConclusion::new)
                 .toList();
     }
 
-    /// The conclusion at the highest loss.
-    private Stream<String> shortConclusion(List<LossResult> ofSize, boolean namesSize) {
-        List<String> all = conclusionsByLoss(ofSize).getLast();
-        int room = results.size() > FEW_ROWS ? 1 : SENTENCES_BESIDE_TWO_LOSSES;
-        List<String> sentences =
-                Lists.newArrayList(namesSize || hasRoomForCommand() ? all : Iterables.limit(all, room));
-        sentences.add("This depends on the timeouts, which --details lists.");
-        return namesSize ? Stream.of(nodes(ofSize) + ": " + String.join(" ", sentences)) : sentences.stream();
+    /// The conclusion at the highest loss, for the largest size.
+    private ImmutableList<String> shortConclusion(List<LossResult> largest, boolean hasSeveralSizes) {
+        LossConclusion conclusion = conclusionsByLoss(largest).getLast();
+        ImmutableList.Builder<String> sentences = ImmutableList.builder();
+        if (hasSeveralSizes) {
+            sentences.add(conclusion.aboutCost());
+        } else {
+            int room = results.size() > FEW_ROWS ? 1 : SENTENCES_BESIDE_TWO_LOSSES;
+            sentences.addAll(
+                    hasRoomForCommand() ? conclusion.sentences() : Iterables.limit(conclusion.sentences(), room));
+        }
+        return sentences
+                .add("This depends on the timeouts, which --details lists.")
+                .build();
     }
 
     private static String timeouts(List<LossResult> ofSize) {
@@ -197,15 +210,21 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                                             result -> result.trial().percent().doubleValue())
                                     .toArray(),
                             points.stream().mapToDouble(Estimate::mean).toArray(),
-                            points.stream()
-                                    .mapToDouble(point -> hasInterval(point) ? point.low() : point.mean())
-                                    .toArray(),
-                            points.stream()
-                                    .mapToDouble(point -> hasInterval(point) ? point.high() : point.mean())
-                                    .toArray())
+                            points.stream().mapToDouble(LossReport::low).toArray(),
+                            points.stream().mapToDouble(LossReport::high).toArray())
                     .withColour(Palette.ELECTIONS.numberOf(name, Lists.transform(ofSize, LossResult::name))));
         });
         return chart;
+    }
+
+    /// The lower end of a whisker.
+    static double low(Estimate point) {
+        return hasInterval(point) ? point.low() : point.mean();
+    }
+
+    /// The upper end of a whisker.
+    static double high(Estimate point) {
+        return hasInterval(point) ? point.high() : point.mean();
     }
 
     private static boolean hasInterval(Estimate estimate) {
@@ -252,7 +271,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         return Numbers.fixed(percent, percent >= 99.95 ? 0 : 1);
     }
 
-    private static String count(double mean) {
+    static String count(double mean) {
         return Numbers.fixed(mean, mean < 100 ? 1 : 0);
     }
 
