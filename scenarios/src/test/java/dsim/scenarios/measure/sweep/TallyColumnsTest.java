@@ -21,6 +21,7 @@ class TallyColumnsTest {
     void givesAColumnToEachTypeOfMessage(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("bully.yaml"), """
                 stop: {at: 10s}
+                network: {latency: 1ms}
                 nodes: {p: {run: bully, count: 4, params: {elect-on-start: false, probe-every: never}}}
                 workload: [{at: 1s, do: elect, node: p1}]
                 measure: [messages.by-type]
