@@ -12,7 +12,8 @@ public interface LiveModel extends TraceSink {
     /// Parts of a scenario, in YAML.
     ///
     /// @param lead how long the other nodes run before the recorded ones start
-    /// @param keys replace keys of the recorded group, such as `identity` or `params.feed`
+    /// @param keys replace keys of the recorded group, such as `identity` or `params.feed`; an empty value removes
+    ///     its key
     /// @param nodes the further entries of `nodes`
     /// @param omitted sentences on what could not be carried over
     record Parts(

@@ -51,6 +51,8 @@ class EveryValueIsTestedTest {
 
             gcd | lab | 1 2 both | GroupCodecTest#answersOnlyTheRequestsOfItsLab
             gcd | hosts | local any | GroupCodecTest#listsMembersOnOtherHostsOnlyIfConfigured
+            gcd-bully | group-order | adopt | LiveBullyIT#adoptsTheOrderOfItsGroup
+            gcd-bully | group-order | check | LiveBullyIT#isVacuousIfItsFixedOrderIsNotThatOfItsGroup
             gcd-bully | order | largest | GcdBullyTest#sendsElectionToHigherMembersOnly
             gcd-bully | order | smallest | GcdBullyTest#sendsElectionToLowerMembersWhereTheSmallestWins
             gcd gcd-member gcd-client gcd-bully gcd-nonsense | dialect | f19 f20 f22 f23 f24 f25 any \

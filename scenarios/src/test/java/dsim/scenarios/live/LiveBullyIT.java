@@ -94,12 +94,17 @@ class LiveBullyIT {
 
     @Test
     void endsItsElectionWhenItFollowsAnotherProgram() {
+        String[] namesTheLeader = {"--set", "announcing=leader"};
         Shell shell = Shell.in(directory);
         try (Running gcd = shell.start("serve", "gcd", "--port", "0");
-                Running leader = shell.start(member(gcd.port(), "300,3000000"))) {
+                Running leader = shell.start(member(gcd.port(), "300,3000000", namesTheLeader))) {
             leader.prints("is the new coordinator");
 
-            Shell.Said said = shell.runUntil("follows 300/3000000", member(gcd.port(), "320,1234567"));
+            Shell.Said said;
+            try (Running weakest = shell.start(member(gcd.port(), "350,3500000"))) {
+                weakest.prints("follows 300/3000000");
+                said = shell.runUntil("follows 300/3000000", member(gcd.port(), "320,1234567"));
+            }
 
             said.assertSays(
                     ExitCode.OK,
@@ -137,6 +142,58 @@ class LiveBullyIT {
         Shell.in(directory).runUntil(" registers ", serve.split(" ", -1));
 
         assertThat(Files.readString(directory.resolve("gcd.rec"))).contains("order: " + order);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "largest, 10, follows 199/2222222, 199/2222222",
+        "largest, 300, is the new coordinator, 300/3333333",
+        "smallest, 10, is the new coordinator, 10/3333333",
+        "smallest, 300, follows 199/2222222, 199/2222222"
+    })
+    void adoptsTheOrderOfItsGroup(String order, int days, String event, String leader) {
+        Shell shell = Shell.in(directory);
+        try (Running gcd = shell.start("serve", "gcd", "--port", "0");
+                Running other = shell.start(member(gcd.port(), "199,2222222", "--order", order))) {
+            other.prints("is the new coordinator");
+
+            shell.runUntil(event, member(gcd.port(), days + ",3333333", "--record", "a.rec"))
+                    .assertSays(ExitCode.OK, "taken its order from the group");
+        }
+
+        shell.run("replay", "a.rec", "--json").assertSays(ExitCode.OK, "\"leader\": \"" + leader + "\"");
+        assertThat(shell.run("export", "a.rec", "--format", "scenario").out())
+                .contains("order: " + order)
+                .doesNotContain("group-order");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, --order, smallest, largest", "300, --order, smallest, largest", "300, --dialect, f22, smallest"})
+    void isVacuousIfItsFixedOrderIsNotThatOfItsGroup(int days, String option, String value, String order) {
+        Shell shell = Shell.in(directory);
+        try (Running gcd = shell.start("serve", "gcd", "--port", "0");
+                Running other = shell.start(member(gcd.port(), "199,2222222", "--order", order))) {
+            other.prints("is the new coordinator");
+
+            Shell.Said said = shell.runUntil("The group disagrees", member(gcd.port(), days + ",3333333", option, value));
+
+            said.assertSays(5, "--order " + order);
+            assertThat(said.out()).doesNotContain("wins with");
+        }
+    }
+
+    @Test
+    void isVacuousIfItEndsBeforeItKnowsTheOrder() throws Exception {
+        try (ServerSocket gcd = port();
+                ServerSocket silent = port()) {
+            // {(49, 1111111): ('127.0.0.1', port)}
+            answers(gcd, "80047d944b314a47f4100086948c093132372e302e302e31944d"
+                    + HexFormat.of().toHexDigits(Short.reverseBytes((short) silent.getLocalPort())) + "8694732e");
+
+            Shell.in(directory)
+                    .runUntil("p1 asks 49/1111111", member(gcd.getLocalPort(), "20,1234567"))
+                    .assertSays(5, "before p1 knew the order");
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dsim.algorithms.gcd.live;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
@@ -8,7 +9,9 @@ import dsim.actor.DisconnectReason;
 import dsim.algorithm.LiveModel;
 import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.Joined;
 import dsim.algorithms.election.protocol.ElectionObservation.LeaderLost;
+import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.history.ListedMembers;
 import dsim.algorithms.gcd.protocol.GcdBullyConfig;
@@ -85,11 +88,13 @@ public final class GroupModel implements LiveModel {
     private final Map<ProcessId, Member> others = new LinkedHashMap<>();
     private final Map<String, Member> byListener = new LinkedHashMap<>();
     private final List<String> faults = new ArrayList<>();
+    private IdOrder order;
     private boolean hasJoined;
     private long now;
 
     public GroupModel(GcdBullyConfig config) {
         this.config = config;
+        this.order = config.order();
     }
 
     @Override
@@ -106,6 +111,8 @@ public final class GroupModel implements LiveModel {
             peer.filter(member -> member.listener.equals(event.peer().host()))
                     .ifPresent(member ->
                             silence(member, member.lastHeard < LEAD ? member.lastHeard : now).isRefused = true);
+        } else if (subject instanceof Joined joined) {
+            order = joined.order();
         } else if (subject instanceof AcceptedLeader accepted) {
             member(accepted.leader()).ifPresent(this::onHeard);
             onLeader(accepted.leader());
@@ -168,8 +175,8 @@ public final class GroupModel implements LiveModel {
     }
 
     private void onLeader(ProcessId leader) {
-        others.forEach((id, member) -> member.silence.ifPresent(
-                silence -> silence.isReplaced |= config.order().isAbove(id, leader)));
+        others.forEach(
+                (id, member) -> member.silence.ifPresent(silence -> silence.isReplaced |= order.isAbove(id, leader)));
     }
 
     /// The crashes of members that were never heard again. The recording may have ended just before an answer.
@@ -214,6 +221,10 @@ public final class GroupModel implements LiveModel {
                 ImmutableMap.of(
                         "params.gcd",
                         "gcd",
+                        "params.order",
+                        Ascii.toLowerCase(order.name()),
+                        "params.group-order",
+                        "",
                         "identity",
                         own.values().stream().map(GroupModel::yaml).collect(Collectors.joining(", ", "[", "]"))),
                 nodes.build(),

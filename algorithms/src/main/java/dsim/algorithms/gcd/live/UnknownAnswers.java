@@ -46,6 +46,7 @@ final class UnknownAnswers implements AdvisingObserver {
         } else if (event.kind() == TraceEvent.Kind.DELIVER
                 && event.subject() instanceof GroupMessage.Reply reply
                 && reply.isPickled()
+                && !reply.equals(GroupMessage.Reply.NOT_READY)
                 && asked.contains(event.peer())
                 && warnings.size() < WARNINGS_MAX) {
             warnings.putIfAbsent(

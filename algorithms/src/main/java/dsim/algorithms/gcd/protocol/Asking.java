@@ -24,4 +24,9 @@ public enum Asking {
         this.answering = answering;
         this.announcing = announcing;
     }
+
+    /// Whether the answer to such a message comes on a new connection to the sender's listener.
+    boolean callsBack() {
+        return this == TRIPLE || this == IDENTITY;
+    }
 }

@@ -22,6 +22,7 @@ import dsim.algorithms.gcd.protocol.GroupMessage.Hello;
 import dsim.algorithms.gcd.protocol.GroupMessage.Ok;
 import dsim.algorithms.gcd.protocol.GroupMessage.Probe;
 import dsim.algorithms.gcd.protocol.GroupMessage.ProbeAnswer;
+import dsim.algorithms.gcd.protocol.GroupMessage.Reply;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,7 +38,7 @@ import java.util.Optional;
 /// Connections fail, and the programs of the course differ. The allowances for that are in [LeaderWatch],
 /// [GracePeriod], [SignsOfLife], [EndedMembers] and [PeerConnections]. In addition, an announcement from a lower member
 /// triggers an election, only a leader answers probes, and the GCD is asked again for the address of a member that is
-/// known by its identity only.
+/// known by its identity only. A live member begins with an [OrderInquiry], because groups differ in who wins.
 ///
 /// Known limits: two members may lead while messages take longer than `answerWithin`, or while members have different
 /// orders; at most {@value KnownMembers#MAX_MEMBERS} members are known.
@@ -55,7 +56,9 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         NEXT_PROBE,
         PROBE_TIMEOUT,
         FAILURE,
-        RECOVERY
+        RECOVERY,
+        /// The time for a reaction to the question of an [OrderInquiry] is over.
+        ORDER_TIMEOUT
     }
 
     private static final Range<Duration> TO_FAILURE = new Range<>(Duration.ZERO, Duration.ofSeconds(10));
@@ -73,6 +76,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     private final EndedMembers ended = new EndedMembers();
     private final GracePeriod grace;
     private final LeaderWatch watch;
+    private final OrderInquiry inquiry;
 
     private boolean isFeigning;
 
@@ -83,9 +87,9 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         this.leader = new KnownLeader(self, context);
         this.timer = new PendingTimer<>(context);
         this.members = new KnownMembers(self, context.self(), config);
-        this.gcd = new GcdRegistration(self, config, context, members, timer, this::elect);
+        this.gcd = new GcdRegistration(self, config, context, members, timer, this::onListed);
         this.peers = new PeerConnections(self, members, config.format(), context);
-        this.signs = new SignsOfLife(self, config, members);
+        this.signs = new SignsOfLife(self, members);
         this.grace = new GracePeriod(config, timer, members, leader);
         this.watch = new LeaderWatch(
                 config,
@@ -96,6 +100,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
                 peers,
                 signs,
                 new LeaderWatch.Reactions(this::follow, this::elect, this::onLeaderFailure));
+        this.inquiry = new OrderInquiry(self, config, context, timer, members, peers, this::takePart);
     }
 
     public static ActorFactory<GroupMessage, Timer> factory(
@@ -107,6 +112,23 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     public void onStart() {
         gcd.join();
         planFailure();
+    }
+
+    private void onListed() {
+        if (inquiry.isPending()) {
+            inquiry.start();
+        } else {
+            takePart(Optional.empty());
+        }
+    }
+
+    /// Holds an election, unless the election that the inquiry has caused already has a stronger winner.
+    private void takePart(Optional<Coordinator> announcement) {
+        gcd.takePart();
+        Optional<ProcessId> winner = announcement
+                .flatMap(received -> received.leader().or(() -> guessUnnamedLeader(received)))
+                .filter(this::isAbove);
+        winner.ifPresentOrElse(this::follow, this::elect);
     }
 
     // ---- the lab's rules
@@ -141,11 +163,19 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     /// Answers OK, and holds an election unless one is under way.
     private void onElection(Address from, Election election) {
-        peers.sendOk(from, election);
-        if (!needsOwnElection(election)) {
+        boolean isQuestion = config.informLatecomers() && election.isQuestionTo(self);
+        if (isQuestion && inquiry.isPending()) {
+            context.send(from, Reply.NOT_READY); // the new member then asks another member
             return;
         }
-        if (members.isUnknown(election.from())) {
+        peers.sendOk(from, election);
+        if (inquiry.isRunning()) {
+            inquiry.onElection(election);
+        } else if (!needsOwnElection(election)) {
+            if (isQuestion) {
+                showOrderTo(election.asker());
+            }
+        } else if (members.isUnknown(election.from())) {
             gcd.join(); // asks for the sender's address; the election follows the GCD's answer or timeout
         } else {
             electWithLeader();
@@ -153,9 +183,11 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     }
 
     /// A higher member has taken over, so this member waits for COORDINATOR.
-    private void onOk() {
+    private void onOk(Ok ok) {
         if (timer.isFor(Timer.ANSWER_TIMEOUT)) {
             timer.set(Timer.COORDINATOR_TIMEOUT, config.coordinatorWithin());
+        } else if (inquiry.isRunning()) {
+            inquiry.onOk(ok);
         } else {
             watch.onOk();
         }
@@ -170,11 +202,13 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     /// Follows a higher member, and challenges a lower or unknown member.
     private void onCoordinator(Coordinator coordinator) {
         Optional<ProcessId> announced = coordinator.leader().or(() -> guessUnnamedLeader(coordinator));
-        if (!gcd.hasJoined()) {
+        if (inquiry.isRunning()) {
+            inquiry.onAnnouncement(coordinator);
+        } else if (!gcd.hasJoined()) {
             gcd.onEarlyAnnouncement(announced);
         } else if (announced.equals(Optional.of(self))) {
             return;
-        } else if (announced.isPresent() && config.order().isAbove(announced.get(), self)) {
+        } else if (announced.isPresent() && isAbove(announced.get())) {
             watch.onHigherLeader(announced.get());
         } else {
             challengeLowerLeader();
@@ -210,6 +244,20 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     /// the message is late.
     private boolean needsOwnElection(Election election) {
         return gcd.hasJoined() && !isElectionUnderWay() && !watch.isChallenged() && !grace.covers(election);
+    }
+
+    /// Reacts to a question that starts no election as a new election would. A new member would take silence for a sign
+    /// that it is the weaker of the two.
+    private void showOrderTo(ProcessId asker) {
+        if (isAbove(asker)) {
+            peers.sendElection(asker);
+        } else if (leader.isSelf()) {
+            peers.sendCoordinatorTo(asker);
+        }
+    }
+
+    private boolean isAbove(ProcessId member) {
+        return members.order().isAbove(member, self);
     }
 
     private boolean isElectionUnderWay() {
@@ -269,8 +317,8 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
             onProbe(from);
         } else if (message instanceof Hello) {
             context.send(from, Greeting.to(from));
-        } else if (message instanceof Ok) {
-            onOk();
+        } else if (message instanceof Ok ok) {
+            onOk(ok);
         }
     }
 
@@ -278,16 +326,18 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         ProcessId peer = peers.onAnswer(from, message);
         if (ended.markAlive(peer)) {
             follow(peer);
-        } else if (message instanceof Ok) {
+        } else if (message instanceof Ok ok) {
             signs.onOk(peer);
-            onOk();
+            onOk(ok);
         } else if (message instanceof ProbeAnswer) {
             watch.onProbeAnswer(peer);
+        } else if (inquiry.isRunning()) {
+            inquiry.onNoAnswer(peer, false);
         }
     }
 
     private void callPossibleWinners() {
-        leader.id().ifPresent(current -> ended.ruleOut(id -> !config.order().isAbove(id, current)));
+        leader.id().ifPresent(current -> ended.ruleOut(id -> !members.order().isAbove(id, current)));
         ended.possibleWinners().stream().filter(id -> !peers.isAsking(id)).forEach(peers::sendProbe);
     }
 
@@ -331,7 +381,9 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     ///
     /// @param isClosed whether the peer closed the connection in good order: then it may still answer on another one
     private void onNoAnswer(ProcessId peer, boolean isClosed) {
-        if (timer.isFor(Timer.PROBE_TIMEOUT)) {
+        if (inquiry.isRunning()) {
+            inquiry.onNoAnswer(peer, isClosed);
+        } else if (timer.isFor(Timer.PROBE_TIMEOUT)) {
             watch.onNoAnswer(peer, isClosed);
         } else if (timer.isFor(Timer.ANSWER_TIMEOUT) && isClosed) {
             peers.retryElection(peer);
@@ -361,6 +413,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
             case PROBE_TIMEOUT -> watch.onNoProbeAnswer();
             case FAILURE -> feignFailure();
             case RECOVERY -> recover();
+            case ORDER_TIMEOUT -> inquiry.onTimeout();
         }
     }
 
@@ -377,7 +430,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     /// The highest possible winner whose probe is still open. Its connection has not failed so far, so it is assumed to
     /// run.
     private Optional<ProcessId> silentWinner() {
-        return ended.possibleWinners().stream().filter(peers::isAsking).max(config.order());
+        return ended.possibleWinners().stream().filter(peers::isAsking).max(members.order());
     }
 
     /// Probes the leader. If the leader was announced by its identity alone, this member first asks the GCD for its

@@ -18,8 +18,9 @@ public record GcdBullyConfig(
         Address gcd,
 
         @Param(
-                value = "which identity wins; without this option, a live run elects the largest (the most days) if you"
-                        + " name a dialect, or if the GCD demands BEGIN or HOWDY",
+                value =
+                        "which identity wins; without this option, a live run elects the largest (the most days) if you"
+                                + " name a dialect, or if the GCD demands BEGIN or HOWDY, and otherwise takes the order of its group",
                 byDefault = "largest",
                 shared = true)
         IdOrder order,
@@ -64,8 +65,19 @@ public record GcdBullyConfig(
         @Corrects(revision = 7)
         boolean lookUpLeader,
 
+        @Param("a new member asks for the order of its group, and adopts or only checks it") @SetByDsim
+        Optional<GroupOrder> groupOrder,
+
         MessageFormat format)
         implements LimitedInSize {
+
+    /// What a member does with the order that its [inquiry][OrderInquiry] has shown.
+    public enum GroupOrder {
+        /// The group's order replaces [GcdBullyConfig#order].
+        ADOPT,
+        /// The member keeps its own order, and only reports the group's order.
+        CHECK
+    }
 
     public GcdBullyConfig {
         ElectionOptions.checkWaits(answerWithin, coordinatorWithin);

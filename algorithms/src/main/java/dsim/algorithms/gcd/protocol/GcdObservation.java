@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.actor.Observation;
+import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.ProcessId;
 import java.time.Duration;
 import java.util.Locale;
@@ -26,6 +27,15 @@ public sealed interface GcdObservation extends Observation {
 
     /// A member has received the list from the GCD (lab 2).
     record MembersReceived(int members) implements GcdObservation {}
+
+    /// A new member has sent its first question to a listed member, to learn the order of the group.
+    record OrderAsked(ProcessId member) implements GcdObservation {}
+
+    /// The reaction of a member to the question has shown which identity wins in the group.
+    record OrderShown(ProcessId member, IdOrder order) implements GcdObservation {}
+
+    /// A member has answered the question, but neither its ELECTION nor an announcement has followed.
+    record OrderNotShown(ProcessId member) implements GcdObservation {}
 
     /// The GCD has refused the request of a member or client.
     record GcdRefused(String answer) implements GcdObservation {}

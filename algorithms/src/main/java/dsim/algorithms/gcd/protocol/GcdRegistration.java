@@ -23,7 +23,7 @@ final class GcdRegistration {
     private final Context<GroupMessage, Timer> context;
     private final KnownMembers members;
     private final PendingTimer<Timer> timer;
-    private final Runnable elect;
+    private final Runnable onListed;
 
     /// The leader that was announced before this member had joined.
     private Optional<ProcessId> announcedBefore = Optional.empty();
@@ -40,13 +40,13 @@ final class GcdRegistration {
             Context<GroupMessage, Timer> context,
             KnownMembers members,
             PendingTimer<Timer> timer,
-            Runnable elect) {
+            Runnable onListed) {
         this.self = self;
         this.config = config;
         this.context = context;
         this.members = members;
         this.timer = timer;
-        this.elect = elect;
+        this.onListed = onListed;
     }
 
     /// Asks for the current list, and then takes the next step, even if the GCD has not answered.
@@ -89,11 +89,15 @@ final class GcdRegistration {
 
     private void joined() {
         announcedBefore = Optional.empty();
+        afterLookup.orElse(onListed).run();
+    }
+
+    /// From now on, the member takes part in elections.
+    void takePart() {
         if (!hasJoined) {
             hasJoined = true;
-            context.emit(new Joined(self, config.order()));
+            context.emit(new Joined(self, members.order()));
         }
-        afterLookup.orElse(elect).run();
     }
 
     /// A member that has received the list once can continue without the GCD.

@@ -70,6 +70,10 @@ public sealed interface GroupMessage {
     ///
     /// @param isPickled false: a bare text
     record Reply(String text, boolean isPickled) implements GroupMessage, MaybeForeign, Bookkeeping {
+
+        /// Answers a [question][Election#isQuestionTo] while the member does not know the order itself.
+        public static final Reply NOT_READY = new Reply("NOT_READY", true);
+
         @Override
         public List<String> bookkeepingFields() {
             return isPickled ? List.of("isPickled") : List.of();
@@ -112,8 +116,18 @@ public sealed interface GroupMessage {
 
         /// Whether the sender expects the answer on a new connection to its listener.
         boolean callsBack() {
-            return shape.filter(used -> used == Asking.TRIPLE || used == Asking.IDENTITY)
-                    .isPresent();
+            return shape.filter(Asking::callsBack).isPresent();
+        }
+
+        /// Whether this is the question of a new member for the order of the group. Unlike a real ELECTION, a question
+        /// may go to a weaker member, and its list leaves out the receiver. Other programs see no difference.
+        public boolean isQuestionTo(ProcessId receiver) {
+            return !members.isEmpty() && !members.containsKey(receiver);
+        }
+
+        /// The sender of a question, which lists itself last.
+        ProcessId asker() {
+            return from.orElseGet(() -> members.keySet().asList().getLast());
         }
     }
 

@@ -95,7 +95,7 @@ final class LeaderWatch {
     /// A member below the leader may announce itself because it could not reach the leader, or because that has failed.
     void onHigherLeader(ProcessId announced) {
         Optional<ProcessId> current =
-                leader.id().filter(id -> config.order().isAbove(id, announced) && members.contains(id));
+                leader.id().filter(id -> members.order().isAbove(id, announced) && members.contains(id));
         if (current.isPresent()) {
             stopAsking();
             challenger = Optional.of(announced);
@@ -183,6 +183,6 @@ final class LeaderWatch {
     }
 
     private boolean isAboveLeader(ProcessId peer) {
-        return leader.id().filter(id -> config.order().isAbove(peer, id)).isPresent();
+        return leader.id().filter(id -> members.order().isAbove(peer, id)).isPresent();
     }
 }

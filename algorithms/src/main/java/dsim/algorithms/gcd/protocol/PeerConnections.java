@@ -1,6 +1,7 @@
 package dsim.algorithms.gcd.protocol;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
@@ -80,6 +81,26 @@ final class PeerConnections {
         shapes.otherAsking(to).ifPresent(shape -> sendElection(to, Optional.of(shape)));
     }
 
+    /// Sends the ELECTION that [asks for the order][Election#isQuestionTo] of the group.
+    void sendQuestion(ProcessId to) {
+        sendQuestion(to, shapes.asking(to));
+    }
+
+    private void sendQuestion(ProcessId to, Optional<Asking> shape) {
+        ImmutableMap<ProcessId, Address> listed =
+                ImmutableMap.copyOf(Maps.filterKeys(members.all(), id -> !id.equals(to)));
+        ask(to, new Election(Optional.of(self), Optional.of(to), listed, shape));
+    }
+
+    /// Tries the other shape of the dialect, once, if there is one.
+    void retryQuestion(ProcessId to) {
+        shapes.otherAsking(to).ifPresent(shape -> sendQuestion(to, Optional.of(shape)));
+    }
+
+    boolean mayCallBack(ProcessId peer) {
+        return shapes.mayCallBack(peer);
+    }
+
     /// Answers on the same connection, and also at the sender's listener if its dialect expects that.
     void sendOk(Address to, Election election) {
         Ok ok = new Ok(Optional.of(self), members.all(), election.shape().flatMap(asking -> asking.answering));
@@ -95,13 +116,20 @@ final class PeerConnections {
     /// Announces this member as the leader to all others.
     void sendCoordinator() {
         ImmutableMap<ProcessId, Address> upToSelf = members.upToSelf();
-        members.others().forEach((id, address) -> {
+        members.others().forEach((id, address) -> announce(id, address, upToSelf));
+    }
+
+    void sendCoordinatorTo(ProcessId member) {
+        Optional.ofNullable(members.others().get(member))
+                .ifPresent(address -> announce(member, address, members.upToSelf()));
+    }
+
+    private void announce(ProcessId to, Address address, ImmutableMap<ProcessId, Address> upToSelf) {
+        context.close(address);
+        for (Optional<Announcing> shape : shapes.announcing(to)) {
+            context.send(address, new Coordinator(Optional.of(self), Optional.of(to), upToSelf, shape));
             context.close(address);
-            for (Optional<Announcing> shape : shapes.announcing(id)) {
-                context.send(address, new Coordinator(Optional.of(self), Optional.of(id), upToSelf, shape));
-                context.close(address);
-            }
-        });
+        }
     }
 
     void sendProbe(ProcessId to) {

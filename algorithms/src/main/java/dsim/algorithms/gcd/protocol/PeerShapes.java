@@ -48,6 +48,11 @@ final class PeerShapes {
         return Optional.ofNullable(asking.get(peer));
     }
 
+    /// Whether a peer may answer an election message on a new connection.
+    boolean mayCallBack(ProcessId peer) {
+        return format.asking(Optional.ofNullable(asking.get(peer))).callsBack();
+    }
+
     /// The shape to try once after a peer has closed the connection without an answer.
     Optional<Asking> otherAsking(ProcessId peer) {
         Optional<Asking> other = format.otherAsking();

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 /// and these reactions show whom they mean.
 final class SignsOfLife {
     private final ProcessId self;
-    private final GcdBullyConfig config;
     private final KnownMembers members;
 
     /// Higher members that refused the connection in this election.
@@ -27,9 +26,8 @@ final class SignsOfLife {
     /// Leaders that have not answered their last probe.
     private final Set<ProcessId> silent = new LinkedHashSet<>();
 
-    SignsOfLife(ProcessId self, GcdBullyConfig config, KnownMembers members) {
+    SignsOfLife(ProcessId self, KnownMembers members) {
         this.self = self;
-        this.config = config;
         this.members = members;
     }
 
@@ -73,9 +71,9 @@ final class SignsOfLife {
     Optional<ProcessId> likelyLeader(ImmutableMap<ProcessId, Address> listed, boolean isElecting, EndedMembers ended) {
         ImmutableList<ProcessId> candidates = (listed.isEmpty() ? members.others() : listed)
                 .keySet().stream()
-                        .filter(id -> config.order().isAbove(id, self) && !(isElecting && disconnected.contains(id)))
+                        .filter(id -> members.order().isAbove(id, self) && !(isElecting && disconnected.contains(id)))
                         .filter(id -> !ended.contains(id))
-                        .sorted(config.order())
+                        .sorted(members.order())
                         .collect(ImmutableList.toImmutableList());
         return Streams.findLast(candidates.stream().filter(id -> !silent.contains(id) || answered.contains(id)))
                 .or(() -> Streams.findLast(candidates.stream()));

@@ -1,9 +1,10 @@
 package dsim.algorithms.gcd.report;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
-import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.election.report.BullyReasons;
 import dsim.algorithms.election.report.ElectionAppearances;
@@ -12,9 +13,11 @@ import dsim.algorithms.gcd.protocol.GcdBully;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.trace.TraceEvent;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// Shows an election in the group of a GCD. Members in other programs are named by their identities.
@@ -24,8 +27,8 @@ public final class GcdAppearances implements Function<TraceEvent, Map<Address, A
     private final BullyReasons reasons =
             new BullyReasons(election, GroupMessage.COUNTED, GcdBully.Timer.COORDINATOR_TIMEOUT);
 
-    /// The latest delivery, if it delivered an announcement.
-    private Optional<TraceEvent> announcement = Optional.empty();
+    private final Set<ProcessId> own = new HashSet<>();
+    private final Set<ProcessId> known = new HashSet<>();
 
     /// Also labels each daemon whose name does not say what it is.
     public static Function<TraceEvent, Map<Address, Appearance>> ofDaemons(Collection<Address> daemons) {
@@ -39,20 +42,11 @@ public final class GcdAppearances implements Function<TraceEvent, Map<Address, A
 
     @Override
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
-        Map<Address, Appearance> changed = new LinkedHashMap<>(reasons.apply(event));
-        if (event.kind() == TraceEvent.Kind.DELIVER) {
-            announcement = Optional.of(event)
-                    .filter(each -> each.subject() instanceof GroupMessage.Coordinator)
-                    .map(TraceEvent::copy);
-            return names(event);
+        ImmutableMap<Address, Appearance> changed = reasons.apply(event);
+        if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof GroupMessage.Join join) {
+            own.add(join.id());
         }
-        if (event.subject()
-                instanceof AcceptedLeader accepted) { // in some dialects, an announcement does not name its sender
-            announcement
-                    .filter(each -> each.node().equals(event.node()) && each.timeNanos() == event.timeNanos())
-                    .ifPresent(each -> name(each.peer(), election.nameOf(accepted.leader()), changed));
-        }
-        return ImmutableMap.copyOf(changed);
+        return event.kind() == TraceEvent.Kind.DELIVER ? names(event) : changed;
     }
 
     private ImmutableMap<Address, Appearance> names(TraceEvent event) {
@@ -75,9 +69,18 @@ public final class GcdAppearances implements Function<TraceEvent, Map<Address, A
         members.forEach((id, listener) -> {
             if (election.learn(id, listener)) {
                 name(listener, id.toString(), named);
+                known.add(id);
             }
         });
-        sender.ifPresent(id -> name(event.peer(), election.nameOf(id), named));
+        if (sender.isPresent()) {
+            name(event.peer(), election.nameOf(sender.get()), named);
+        } else if (message instanceof GroupMessage.Coordinator) {
+            Set<ProcessId> others = Sets.difference(known, own);
+            name(
+                    event.peer(),
+                    others.size() == 1 ? Iterables.getOnlyElement(others).toString() : "unnamed sender",
+                    named);
+        }
         return ImmutableMap.copyOf(named);
     }
 

@@ -14,6 +14,9 @@ import dsim.algorithms.gcd.protocol.GcdObservation.ListSent;
 import dsim.algorithms.gcd.protocol.GcdObservation.MemberAnswered;
 import dsim.algorithms.gcd.protocol.GcdObservation.MemberUnreachable;
 import dsim.algorithms.gcd.protocol.GcdObservation.MembersReceived;
+import dsim.algorithms.gcd.protocol.GcdObservation.OrderAsked;
+import dsim.algorithms.gcd.protocol.GcdObservation.OrderNotShown;
+import dsim.algorithms.gcd.protocol.GcdObservation.OrderShown;
 import dsim.algorithms.gcd.protocol.GcdObservation.Registered;
 import dsim.algorithms.gcd.protocol.GcdObservation.RequestRefused;
 import dsim.algorithms.gcd.protocol.GroupMessage;
@@ -59,6 +62,14 @@ public final class GcdNarration {
                             "%s pretends to fail for %.3f s",
                             node,
                             feigned.length().toMillis() / 1000.0))
+            .on(
+                    OrderAsked.class,
+                    (node, asked) -> node + " asks " + asked.member() + " for an election, to see which identity wins")
+            .on(
+                    OrderShown.class,
+                    (node, shown) ->
+                            node + " sees that " + shown.member() + " lets " + GroupAnswer.rule(shown.order()) + " win")
+            .on(OrderNotShown.class, (node, silent) -> node + " has seen no election of " + silent.member())
             .on(GcdRefused.class, (node, refused) -> node + " is refused by the GCD: " + refused.answer())
             .on(
                     GcdUnreachable.class,

@@ -67,12 +67,14 @@ class OrderConflictsTest {
 
     private static GroupMessage electionThatLists(ProcessId member) {
         return new GroupMessage.Election(
-                Optional.empty(), Optional.empty(), ImmutableMap.of(member, OTHER), Optional.empty());
+                Optional.empty(), Optional.empty(), ImmutableMap.of(SELF, NODE, member, OTHER), Optional.empty());
     }
 
     @Test
-    void adviseTheOrderAfterOneAnnouncementWithoutAnElection() {
-        assertTrue(warnsAfterOneAnnouncementAt(Duration.ZERO, electionThatLists(new ProcessId(5, 1_000_003))));
+    void doubtOneAnnouncementWithoutAnElection() {
+        warnsAfterOneAnnouncementAt(Duration.ZERO, electionThatLists(new ProcessId(5, 1_000_003)));
+
+        assertTrue(conflicts.doubt().orElseThrow().contains(RIVAL.toString()));
     }
 
     @Test
@@ -83,6 +85,7 @@ class OrderConflictsTest {
     @Test
     void acceptOneAnnouncementOfAMemberThatMayHaveAsked() {
         assertFalse(warnsAfterOneAnnouncementAt(Duration.ZERO, electionThatLists(RIVAL)));
+        assertEquals(Optional.empty(), conflicts.doubt());
     }
 
     @Test

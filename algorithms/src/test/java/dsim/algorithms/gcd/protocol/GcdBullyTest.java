@@ -77,6 +77,7 @@ public class GcdBullyTest {
                 true,
                 true,
                 true,
+                Optional.empty(),
                 Formats.published(dialect, 4));
     }
 

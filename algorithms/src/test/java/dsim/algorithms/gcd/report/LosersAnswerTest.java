@@ -45,7 +45,22 @@ class LosersAnswerTest {
         on(Kind.DELIVER, Address.of("10.0.0.1:7001", 7001), new GroupMessage.ProbeAnswer());
 
         assertFalse(group.isLeaderGuessed());
-        assertTrue(answer().sentences().toString().contains("has announced itself"), answer().toString());
+    }
+
+    @Test
+    void creditsAnAnnouncementWithoutANameToTheOnlyOtherMember() {
+        loseAgainst(1);
+
+        assertTrue(group.wasAnnounced(new ProcessId(1, 1_000_000)));
+    }
+
+    /// In published programs, every member answers a probe, whether it has announced itself or not.
+    @Test
+    void creditsAnAnnouncementWithoutANameToNoneOfSeveralMembers() {
+        loseAgainst(2);
+        on(Kind.DELIVER, Address.of("10.0.0.1:7001", 7001), new GroupMessage.ProbeAnswer());
+
+        assertFalse(group.wasAnnounced(new ProcessId(1, 1_000_000)));
     }
 
     @Test

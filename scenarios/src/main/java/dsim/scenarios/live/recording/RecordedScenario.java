@@ -214,7 +214,11 @@ public final class RecordedScenario implements TraceSink {
             Tree.Mapping parent = keys.size() == 1
                     ? group
                     : (Tree.Mapping) group.value(keys.getFirst()).orElseThrow();
-            parent.put(keys.getLast(), group.place(), parse(value));
+            if (value.isEmpty()) {
+                parent.remove(keys.getLast());
+            } else {
+                parent.put(keys.getLast(), group.place(), parse(value));
+            }
         });
         List<String> lines = new ArrayList<>(List.of("  " + name + ":"));
         group.entries()
