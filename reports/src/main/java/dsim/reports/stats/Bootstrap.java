@@ -8,6 +8,7 @@ import com.google.common.util.concurrent.Futures;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import dsim.reports.wording.PValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,7 +38,7 @@ public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
     private static final int INTERVAL_MIN = 40;
 
     /// The p-value below which a fit is rejected (section 4.1).
-    public static final double REJECTED_BELOW = 0.1;
+    public static final double REJECTED_BELOW = PValue.LIMIT;
 
     /// The fewest samples that decide a test. With fewer, p moves in steps larger than [#REJECTED_BELOW].
     public static final int SAMPLES_MIN = 10;

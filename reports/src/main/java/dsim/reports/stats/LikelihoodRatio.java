@@ -1,5 +1,6 @@
 package dsim.reports.stats;
 
+import dsim.reports.wording.PValue;
 import org.apache.commons.math3.special.Erf;
 
 /// Vuong's likelihood ratio test between a power law and an alternative distribution.
@@ -19,7 +20,7 @@ import org.apache.commons.math3.special.Erf;
 public record LikelihoodRatio(TailLaw alternative, double ratio, double z, double p) {
 
     /// The p-value below which the sign of a ratio is significant (Clauset, Shalizi, Newman, section 5.1).
-    public static final double TRUSTED_BELOW = 0.1;
+    public static final double TRUSTED_BELOW = PValue.LIMIT;
 
     /// Smaller differences between the log-likelihoods of a value are rounding errors.
     private static final double ROUNDED = 1e-12;

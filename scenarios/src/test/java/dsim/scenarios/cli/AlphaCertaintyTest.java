@@ -9,6 +9,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,7 +33,8 @@ class AlphaCertaintyTest {
         "--rules uniform --sizes 21 --seeds 1..1, false, false",
         "--rules uniform --sizes 21 --seeds 1..4, false, true",
         "--rules uniform --sizes 21 --seeds 1..5, true, false",
-        "gossip-lab --attach uniform --sizes 12 --messages 1 --seeds 1..2, false, true",
+        "gossip-lab --attach uniform --sizes 12 --messages 1 --seeds 1..2, false, false",
+        "--rules uniform --sizes 12 --seeds 1..9, false, false",
         "'--rules uniform --sizes 21,1001 --seeds 1..5', false, false"
     })
     void printsAnIntervalFromFiveSeedsOnExceptInTheTableBySize(
@@ -67,8 +69,10 @@ class AlphaCertaintyTest {
                         .filter(name -> name.contains("alpha"))
                         .findFirst()
                         .orElseThrow());
-        assertTrue(csv.get(1).matches(".*?((,[\\d.]+){3}),exact,.*,yes\\1,"), csv.get(1));
-        assertTrue(csv.get(4).endsWith(",no,,,,"), csv.get(4));
+        assertTrue(csv.get(1).matches(".*?((,[\\d.]+){3}),exact,yes,.*\\1,"), csv.get(1));
+        assertEquals("no", csv.get(4).split(",(?=[^ ])|,$", -1)[columns.indexOf("quoted verdict")]);
+        assertTrue(columns.containsAll(List.of("pooled alpha", "pooled verdict")), csv.get(0));
+        assertTrue(Collections.disjoint(columns, List.of("alpha", "verdict", "p")), csv.get(0));
     }
 
     @Test

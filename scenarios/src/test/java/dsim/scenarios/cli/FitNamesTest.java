@@ -38,14 +38,15 @@ class FitNamesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "preferential, 14, overlay.alpha.quoted, run s.yaml, discrete",
+        "preferential, 14, overlay.alpha.quoted, run s.yaml, usual",
         "preferential, 60, overlay.alpha.quoted, run s.yaml, discrete",
         "top-half, 14, overlay.alpha.quoted, run s.yaml, usual",
-        "preferential, 14, overlay.alpha.quoted, measure alpha s.yaml --seeds 1..1, discrete",
+        "preferential, 60, overlay.alpha.quoted, measure alpha s.yaml --seeds 1..1, discrete",
+        "preferential, 14, overlay.alpha.quoted, measure alpha s.yaml --seeds 1..1, usual",
         "preferential, 9, overlay.alpha.quoted, measure alpha s.yaml --seeds 1..1, usual",
-        "preferential, 14, overlay.alpha.quoted, 'sweep s.yaml --seeds 1..1 --nodes 13,14', discrete",
+        "preferential, 60, overlay.alpha.quoted, 'sweep s.yaml --seeds 1..1 --nodes 59,60', discrete",
         "top-half, 14, overlay.alpha.quoted, 'sweep s.yaml --seeds 1..1 --nodes 13,14', usual",
-        "preferential, 14, overlay.alpha, 'sweep s.yaml --seeds 1..1 --nodes 13,14', discrete"
+        "preferential, 60, overlay.alpha, 'sweep s.yaml --seeds 1..1 --nodes 59,60', discrete"
     })
     void anAnswerNamesTheFitOfItsAlpha(String rule, int peers, String metric, String command, String fit)
             throws IOException {

@@ -50,14 +50,14 @@ class ChoicesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "BY_DEGREE, 2, 50, LINEAR",
-        "BY_DEGREE, 5, 45, LINEAR",
-        "BY_DEGREE, 5, 20, PROBABLY_LINEAR",
+        "BY_DEGREE, 2, 100, LINEAR",
+        "BY_DEGREE, 5, 90, LINEAR",
+        "BY_DEGREE, 5, 50, SMALL_OVERLAYS",
         "BY_DEGREE, 2, 10, TOO_FEW",
-        "BY_DEGREE, 2, 16, TOO_FEW",
-        "BY_RECEIVED_LINKS, 5, 50, LINEAR",
-        "UNIFORM, 5, 50, NONE",
-        "BY_STALE_DEGREE, 5, 50, NONE",
+        "BY_RECEIVED_LINKS, 5, 100, LINEAR",
+        "UNIFORM, 5, 100, NONE",
+        "UNIFORM, 5, 50, SMALL_OVERLAYS",
+        "BY_STALE_DEGREE, 5, 100, NONE",
         "TOP_HALF, 2, 20, GROWING",
         "FIRST_THREE, 2, 50, HUBS",
         "BY_SQUARED_DEGREE, 5, 50, HUBS",
@@ -70,7 +70,7 @@ class ChoicesTest {
 
         assertEquals(expected, found.kind());
         assertEquals(
-                expected == Kind.TOO_FEW || expected == Kind.PROBABLY_LINEAR,
+                expected == Kind.TOO_FEW || expected == Kind.SMALL_OVERLAYS,
                 found.shortfall().isPresent());
     }
 
@@ -80,7 +80,7 @@ class ChoicesTest {
         Random random = new Random(1);
 
         for (int study = 0; study < 10; study++) {
-            Choices choices = SimulatedRule.AGAINST_STALE_DEGREE.choices(5, 50, random);
+            Choices choices = SimulatedRule.AGAINST_STALE_DEGREE.choices(5, 100, random);
 
             assertEquals(
                     Optional.empty(), Preference.of(choices, false).flatMap(Preference::exactLaw), "study " + study);
@@ -97,7 +97,6 @@ class ChoicesTest {
         assertTrue(2.7 < law.low() && law.low() < 3 && 3 < law.high() && law.high() < 3.3, law.text());
     }
 
-    /// A preference is none below t = 0.25, and sure above t = 0.1. So an interval decides if it is narrower than 0.15.
     @Test
     void theirShortfallMakesTheIntervalNarrowEnough() {
         Random random = new Random(1);
@@ -113,9 +112,9 @@ class ChoicesTest {
 
     @Test
     void overlappingJoinsCannotShowThatThereIsNoPreference() {
-        Choices choices = SimulatedRule.UNIFORM.choices(5, 50, new Random(1));
+        Choices choices = SimulatedRule.UNIFORM.choices(5, 100, new Random(1));
 
-        choices.addNewcomer(0, 50, 300, 300);
+        choices.addNewcomer(0, 100, 600, 600);
 
         assertEquals(Kind.TOO_FEW, Preference.of(choices, false).orElseThrow().kind());
     }

@@ -68,8 +68,9 @@ class ConclusionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "LINEAR, rrrrr, POWER_LAW,",
-        "PROBABLY_LINEAR, rrrrr, PROBABLY,",
+        "LINEAR, rrrrr, IF_LINEAR,",
+        "SMALL_OVERLAYS, rrrrr, SMALL_OVERLAYS,",
+        "SMALL_OVERLAYS, yyyyy, SMALL_OVERLAYS,",
         "NONE, sssss, NO_PREFERENCE,",
         "NONE, yyyyy, POWER_LAW, 5/5",
         "GROWING, yyyyy, GROWING,",
@@ -92,7 +93,7 @@ class ConclusionTest {
     @ParameterizedTest
     @CsvSource({
         "LINEAR, sssss, AT_MOST",
-        "PROBABLY_LINEAR, sssss, PROBABLY",
+        "SMALL_OVERLAYS, sssss, SMALL_OVERLAYS",
         "NONE, sssss, DRAWN_LINKS",
         "NONE, yyyyy, POWER_LAW",
         "TOO_FEW, rrrrr, DRAWN_LINKS",
@@ -116,6 +117,7 @@ class ConclusionTest {
         "NONE, sssss, shows no power law, false",
         "HUBS, yyyyy, shows no power law, false",
         "GROWING, yyyyy, shows no power law, false",
+        "SMALL_OVERLAYS, rrrrr, proves no power law, true",
         "BENT, yyyyy, remains open, true",
         "MAYBE_BENT, yyyyy, may or may not, false",
         "WEAK, yyyyy, may or may not, false"
@@ -134,19 +136,22 @@ class ConclusionTest {
 
     /// Barabási and Albert's rule has α = 3.
     @ParameterizedTest
-    @CsvSource({"LINEAR, false", "PROBABLY_LINEAR, true"})
-    void quotesTheExactLawWithItsCertainty(Preference.Kind kind, boolean isOnlyProbable) {
+    @CsvSource({"false, IF_LINEAR", "true, POWER_LAW"})
+    void onlyTheRulesOfDsimGetAYesWithoutACondition(boolean hasTheory, Conclusion expected) {
         Choices choices = SimulatedRule.BY_DEGREE.choices(10, 500, new Random(1));
-        Preference preference = new Preference(kind, choices, Optional.of(new ChoiceFit(choices)));
+        QuotedAlpha alpha = quoted(
+                "rrrrr",
+                'r',
+                hasTheory ? OptionalDouble.of(3) : OptionalDouble.empty(),
+                Preference.of(choices, hasTheory));
 
-        String answer = String.join(
-                " ", AlphaAnswer.ofOwnOverlay(quoted("rrrrr", 'r', OptionalDouble.empty(), Optional.of(preference))));
+        String answer = String.join(" ", AlphaAnswer.ofOwnOverlay(alpha));
 
-        Matcher law = Pattern.compile("(probably )?has a power law with α = ([0-9.]*[0-9])")
-                .matcher(answer);
+        Matcher law = Pattern.compile("has a power law with α = ([0-9.]*[0-9])").matcher(answer);
         assertTrue(law.find(), answer);
-        assertEquals(isOnlyProbable, law.group(1) != null, answer);
-        assertEquals(3, Double.parseDouble(law.group(2)), 0.2);
+        assertEquals(3, Double.parseDouble(law.group(1)), 0.2);
+        assertEquals(expected, alpha.conclusion());
+        assertEquals(!hasTheory, answer.contains("If it stays linear"), answer);
     }
 
     @Test
@@ -168,7 +173,8 @@ class ConclusionTest {
                 new Exponent(3, Optional.empty()),
                 Optional.empty(),
                 overlay(middle),
-                voters.chars().mapToObj(ConclusionTest::overlay).collect(toImmutableList()));
+                voters.chars().mapToObj(ConclusionTest::overlay).collect(toImmutableList()),
+                /* areTailsTooShort= */ false);
         OverlayFits fits = new OverlayFits(
                 voters.length(),
                 OverlayFits.Shape.OPEN,

@@ -10,6 +10,7 @@ import dsim.network.Units;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.check.ProgramJoins;
+import dsim.scenarios.program.python.HashMemory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,17 +18,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// The command that repeats a study of an overlay, with all changes that it needs to show whom new peers prefer. It
+/// The command that repeats a study of an overlay, with all changes that it needs to show whom new peers choose. It
 /// makes no change that the study already has, so a user who follows the advice does not get it again.
 final class NextStudy {
 
-    private static final int PEERS = 50;
+    private static final int PEERS = 100;
     private static final int SEEDS = 5;
     private static final double MARGIN = 1.5;
     private static final Duration ROUNDED_TO = Duration.ofMillis(100);
 
+    private static final String SHARED_HASHES = "So many peers fit into this machine's memory only with 'hash: shared'."
+            + " All peers then order a set alike, which real processes do not. So if your peers take their neighbours"
+            + " from a set, do not trust that study, and run it without 'hash: shared' on a larger machine.";
+
     private final Scenario scenario;
     private final List<Long> seeds;
+    private final long memoryBytes;
     private final Duration youngestJoin;
     private final Duration gap;
 
@@ -37,13 +43,17 @@ final class NextStudy {
     private final Group largest;
     private final List<String> words;
 
-    /// What the command does differently, such as `uses 50 peers`.
+    /// What the command does differently, such as `uses 100 peers`.
     private final List<String> changes = new ArrayList<>();
 
     private int addedPeers;
+    private boolean sharesHashes;
 
     /// Begins with the command of a study, and with the times of the joins in at least one of its runs.
-    NextStudy(Command study, Scenario scenario, List<Joins.Times> times, List<Long> seeds) {
+    ///
+    /// @param memoryBytes the memory of the machine that will run the command
+    NextStudy(Command study, Scenario scenario, List<Joins.Times> times, List<Long> seeds, long memoryBytes) {
+        this.memoryBytes = memoryBytes;
         this.scenario = scenario;
         this.seeds = seeds;
         youngestJoin = Collections.max(times.stream().map(Joins.Times::youngest).toList());
@@ -66,7 +76,8 @@ final class NextStudy {
         return 10 * tooEarly > starts.size();
     }
 
-    /// Lets at least 50 peers join one after the other, before any crash and before the stop, with at least five seeds.
+    /// Lets at least 100 peers join one after the other, before any crash and before the stop, with at least five
+    /// seeds.
     void letEnoughPeersJoin() {
         int missing = PEERS - groups.stream().mapToInt(Group::size).sum();
         Duration formerStart = Collections.max(starts());
@@ -106,7 +117,8 @@ final class NextStudy {
     }
 
     String explanation() {
-        return "To learn more, run the command under \"next\". It " + WordList.of(changes) + ".";
+        return "To learn more, run the command under \"next\". It " + WordList.of(changes) + "."
+                + (sharesHashes ? " " + SHARED_HASHES : "");
     }
 
     /// `--sizes` changes the largest group of the scenario, which may consist of servers.
@@ -124,6 +136,10 @@ final class NextStudy {
             set(path, String.valueOf(count(largest)));
         }
         changes.add("uses " + PEERS + " peers");
+        sharesHashes = !HashMemory.fits(scenario, largest, missing, memoryBytes);
+        if (sharesHashes) {
+            set("nodes." + largest.name() + ".hash", "shared");
+        }
     }
 
     /// Starts one group after the other, and returns the time of the last start.

@@ -42,7 +42,19 @@ record NewLab(Console console, Path name) {
         String lab = name.resolve("lab.yaml").toString();
         console.out().println(name + ": created. Draw its overlay, then measure it with five seeds:");
         console.out().println("  " + console.call().with("run", lab, "--html", "overlay.html"));
-        console.out().println("  " + console.call().with("measure", "alpha", lab, "--sizes", "50", "--seeds", "1..5"));
+        console.out()
+                .println("  "
+                        + console.call()
+                                .with(
+                                        "measure",
+                                        "alpha",
+                                        lab,
+                                        "--sizes",
+                                        "100",
+                                        "--seeds",
+                                        "1..5",
+                                        "--set",
+                                        "stop.at=22s"));
         return ExitCode.OK;
     }
 }

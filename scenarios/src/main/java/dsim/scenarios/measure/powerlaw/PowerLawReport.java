@@ -54,7 +54,11 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
                 new Fact(
                         "p",
                         "",
-                        Value.of(study.bootstrap().map(test -> test.p()).orElse(Double.NaN), 3)),
+                        Value.of(
+                                study.bootstrap()
+                                        .map(test -> PValue.belowLimit(test.p(), 3))
+                                        .orElse(Double.NaN),
+                                3)),
                 new Fact(
                         "lr",
                         "",
@@ -144,8 +148,7 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
         } else if (ratio.favoursAlternative()) {
             which = "the alternative is likelier";
         }
-        return "z = " + Numbers.fixed(ratio.z(), 2) + ", "
-                + (ratio.p() < 0.001 ? "p < 0.001" : "p = " + Numbers.fixed(ratio.p(), 3)) + ": " + which;
+        return "z = " + Numbers.fixed(ratio.z(), 2) + ", " + PValue.computed(ratio.p()) + ": " + which;
     }
 
     private Answer answer() {

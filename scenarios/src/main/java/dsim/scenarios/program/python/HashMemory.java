@@ -2,7 +2,9 @@ package dsim.scenarios.program.python;
 
 import com.sun.management.OperatingSystemMXBean;
 import dsim.document.Numbers;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.process.ProgramNode;
 import dsim.sim.socket.ProgramException;
 import java.lang.management.ManagementFactory;
@@ -29,7 +31,15 @@ public final class HashMemory {
         return Math.clamp((perNode - MEBIBYTES_PER_SERVER) / MEBIBYTES_PER_PROCESS, 0, Integer.MAX_VALUE);
     }
 
-    static long totalBytes() {
+    /// Whether one run still fits into so much memory after a group of the scenario has got further nodes.
+    public static boolean fits(Scenario scenario, Group group, int addedNodes, long totalBytes) {
+        boolean isCostly =
+                group.program().config() instanceof ProgramSettings settings && HashSeeds.hasOwnSeed(settings);
+        return !isCostly || jobsMax(HashSeeds.countOwn(ProgramNode.all(scenario)) + addedNodes, totalBytes) > 0;
+    }
+
+    /// The memory of this machine.
+    public static long totalBytes() {
         return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     }
 

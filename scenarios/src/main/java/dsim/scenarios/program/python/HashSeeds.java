@@ -46,14 +46,13 @@ final class HashSeeds {
 
     /// The number of Python nodes that have a hash seed of their own.
     static int countOwn(List<ProgramNode> nodes) {
-        return (int) nodes.stream()
-                .filter(node -> node.config().language() == Language.PYTHON && hasOwnSeed(node))
-                .count();
+        return (int) nodes.stream().filter(node -> hasOwnSeed(node.config())).count();
     }
 
-    private static boolean hasOwnSeed(ProgramNode node) {
-        return node.config().hash() == ProgramSettings.Hash.OWN
-                && node.config().edition().has(Behaviour.HASH_SEED_PER_NODE);
+    static boolean hasOwnSeed(ProgramSettings program) {
+        return program.language() == Language.PYTHON
+                && program.hash() == ProgramSettings.Hash.OWN
+                && program.edition().has(Behaviour.HASH_SEED_PER_NODE);
     }
 
     /// The hash seed of the groups with `hash: shared`.
@@ -63,7 +62,7 @@ final class HashSeeds {
 
     /// The hash seed of a process that starts now.
     int next(Launcher.Start start) {
-        if (!hasOwnSeed(start.node())) {
+        if (!hasOwnSeed(start.node().config())) {
             return 1 + (shared - 1 + start.hashNumber()) % ROTATING;
         }
         int number = starts++;

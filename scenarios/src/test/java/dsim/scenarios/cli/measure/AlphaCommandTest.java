@@ -201,7 +201,7 @@ class AlphaCommandTest {
 
     @Test
     void tabulatesEachSizeInTheShortAnswer() {
-        String[] study = {"--rules", "uniform", "--sizes", "12,30,70", "--seeds", "1..2", "--bootstrap", "0"};
+        String[] study = {"--rules", "uniform", "--sizes", "30,50,70", "--seeds", "1..2", "--bootstrap", "0"};
 
         String row = measure(join(study, "--brief"))
                 .out()

@@ -48,7 +48,7 @@ class NextStudyIT {
 
         JsonNode second = pasted(study("s.yaml --seeds 1..2 --crash p2@8s"));
 
-        assertEquals(50, second.at("/overlays/0/peers").asInt());
+        assertEquals(100, second.at("/overlays/0/peers").asInt());
         assertEquals(5, second.at("/overlays/0/overlays").asInt());
         assertEquals(3, second.at("/overlays/0/alphaShown").asDouble(), 0.6);
         assertEquals("yes", second.at("/overlays/0/verdictQuoted").asString());
@@ -98,10 +98,10 @@ class NextStudyIT {
         peers("", "");
         lab.write("server.py", SERVER.replace("choice(ends)", "choice(ends + 9 * sorted(set(ends)))"));
 
-        String command = next(study("s.yaml --seeds 1..2 --sizes 60 --set stop.at=5.75s"))
+        String command = next(study("s.yaml --seeds 1..2 --sizes 110 --set stop.at=5.75s --set nodes.p.hash=shared"))
                 .getFirst();
 
-        assertTrue(command.contains("stop.at=7s"), command);
+        assertTrue(command.contains("stop.at=12s"), command);
     }
 
     @Test

@@ -7,10 +7,16 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithms.gossip.study.Joins;
 import dsim.document.Command;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.Resolver;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,16 +29,16 @@ class NextStudyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        at: 1h                 | 20 | 2s | 5 | --sizes 50
-        at: 1h                 | 20 | 2s | 9 | --sizes 50 --seeds 11..15
-        at: 1h                 | 20 | 1s | 5 | --sizes 50 --set nodes.p.start.every=3s
-        at: 101s               | 20 | 2s | 5 | --sizes 50
-        at: 50s                | 20 | 2s | 5 | --sizes 50 --set stop.at=110s
-        done-between: 50s..70s | 20 | 2s | 5 | --sizes 50 --set stop.at=110s
-        when: quiescent        | 20 | 2s | 5 | --sizes 50
-        at: 50s                | 50 | 2s | 9 | --set stop.at=101s
-        at: 50s                | 50 | 2s | 2 | --set stop.at=101s --seeds 11..15
-        at: 1h                 | 50 | 2s | 2 | ''
+        at: 1h                 |  20 | 2s | 5 | --sizes 100
+        at: 1h                 |  50 | 2s | 9 | --sizes 100 --seeds 11..15
+        at: 1h                 |  20 | 1s | 5 | --sizes 100 --set nodes.p.start.every=3s
+        at: 201s               |  20 | 2s | 5 | --sizes 100
+        at: 50s                |  20 | 2s | 5 | --sizes 100 --set stop.at=210s
+        done-between: 50s..70s |  20 | 2s | 5 | --sizes 100 --set stop.at=210s
+        when: quiescent        |  20 | 2s | 5 | --sizes 100
+        at: 50s                | 100 | 2s | 9 | --set stop.at=201s
+        at: 50s                | 100 | 2s | 2 | --set stop.at=201s --seeds 11..15
+        at: 1h                 | 100 | 2s | 2 | ''
         """)
     void makesOnlyTheNeededChanges(String stop, int peers, String every, int seeds, String expected) {
         String yaml =
@@ -48,8 +54,8 @@ class NextStudyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        100s | --links 2 --sizes 50 --set faults=[]
-        101s | --crash p2@5s --links 2 --sizes 50
+        200s | --links 2 --sizes 100 --set faults=[]
+        201s | --crash p2@5s --links 2 --sizes 100
         """)
     void replacesContraryOptionsAndLeavesOutACrashAmongTheJoins(String crash, String expected) {
         NextStudy next = study("""
@@ -67,12 +73,12 @@ class NextStudyTest {
     void replacesTheUsersOwnStopAndNamesThatChange() {
         NextStudy next = study("""
             stop: {at: 50s}
-            nodes: {seed: {run: gossip-seed}, p: {run: gossip-peer, count: 50, start: {every: 2s}}}
+            nodes: {seed: {run: gossip-seed}, p: {run: gossip-peer, count: 100, start: {every: 2s}}}
             """, 5, "--set stop.at=50s");
 
         next.letEnoughPeersJoin();
 
-        assertEquals("--set stop.at=101s", options(next));
+        assertEquals("--set stop.at=201s", options(next));
         assertTrue(next.explanation().endsWith("It stops later."), next.explanation());
     }
 
@@ -89,7 +95,7 @@ class NextStudyTest {
         next.letEnoughPeersJoin();
 
         assertEquals(
-                "--set nodes.p.count=48 --set nodes.p.start.every=3s --set nodes.q.start={at: 145s, every: 3s}",
+                "--set nodes.p.count=98 --set nodes.p.start.every=3s --set nodes.q.start={at: 295s, every: 3s}",
                 options(next));
     }
 
@@ -104,12 +110,41 @@ class NextStudyTest {
         assertEquals("--seeds " + expected, options(next));
     }
 
+    /// The manual says that a Python node with its own hash seed needs 18 MiB, and dsim keeps a quarter of the memory.
+    @ParameterizedTest
+    @CsvSource({"own, 2400, false", "own, 2300, true", "shared, 1000, false"})
+    void offersSharedHashesOnlyIfAHundredPeersDoNotFit(
+            String hash, long mebibytes, boolean isOffered, @TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("peer.py"), "");
+        String yaml = """
+            stop: {at: 1h}
+            nodes:
+              p: {python: peer.py, count: 20, hash: %s, start: {every: 2s}, watch: [{line: 'add (.*)', link: $1}]}
+            """.formatted(hash);
+        Scenario scenario = Resolver.forReading(Shell.in(directory).console())
+                .scenario("s.yaml", yaml)
+                .unchanged()
+                .read()
+                .orThrow();
+        NextStudy next = study(scenario, 5, "", mebibytes);
+
+        next.letEnoughPeersJoin();
+
+        assertEquals("--sizes 100" + (isOffered ? " --set nodes.p.hash=shared" : ""), options(next));
+        assertEquals(isOffered, next.explanation().contains("from a set"));
+    }
+
     private static NextStudy study(String yaml, int seeds, String options) {
+        return study(Scenario.parse(yaml), seeds, options, 8192);
+    }
+
+    private static NextStudy study(Scenario scenario, int seeds, String options, long mebibytes) {
         return new NextStudy(
                 new Command(ImmutableList.copyOf(options.split(" ", -1))),
-                Scenario.parse(yaml),
+                scenario,
                 TIMES,
-                LongStream.range(11, 11 + seeds).boxed().toList());
+                LongStream.range(11, 11 + seeds).boxed().toList(),
+                mebibytes << 20);
     }
 
     private static String options(NextStudy next) {
