@@ -58,8 +58,9 @@ class GroupOrderTest {
         }
 
         String scenario(String faults) {
-            String params = "inform-latecomers: true, remember-refusals: true, order: " + Ascii.toLowerCase(order.name()) + ", dialect: "
-                    + random.pick(List.of("f22", "f22", "f23", "f24", "f25"));
+            String params =
+                    "inform-latecomers: true, remember-refusals: true, order: " + Ascii.toLowerCase(order.name())
+                            + ", dialect: " + random.pick(List.of("f22", "f22", "f23", "f24", "f25"));
             return """
                 seed: %s
                 stop: {at: 60s}

@@ -175,7 +175,8 @@ class LiveBullyIT {
                 Running other = shell.start(member(gcd.port(), "199,2222222", "--order", order))) {
             other.prints("is the new coordinator");
 
-            Shell.Said said = shell.runUntil("The group disagrees", member(gcd.port(), days + ",3333333", option, value));
+            Shell.Said said =
+                    shell.runUntil("The group disagrees", member(gcd.port(), days + ",3333333", option, value));
 
             said.assertSays(5, "--order " + order);
             assertThat(said.out()).doesNotContain("wins with");
@@ -187,8 +188,11 @@ class LiveBullyIT {
         try (ServerSocket gcd = port();
                 ServerSocket silent = port()) {
             // {(49, 1111111): ('127.0.0.1', port)}
-            answers(gcd, "80047d944b314a47f4100086948c093132372e302e302e31944d"
-                    + HexFormat.of().toHexDigits(Short.reverseBytes((short) silent.getLocalPort())) + "8694732e");
+            answers(
+                    gcd,
+                    "80047d944b314a47f4100086948c093132372e302e302e31944d"
+                            + HexFormat.of().toHexDigits(Short.reverseBytes((short) silent.getLocalPort()))
+                            + "8694732e");
 
             Shell.in(directory)
                     .runUntil("p1 asks 49/1111111", member(gcd.getLocalPort(), "20,1234567"))
