@@ -108,6 +108,7 @@ final class CourseNodes {
                         "no-unreported-deaths")
                 .revision(9, "a neighbour that has never answered is dead if connections to it hang")
                 .revision(10, "the check is vacuous if no message was planned", "everyone-heard")
+                .revision(11, "in a dialect without requests for links, a link counts if one peer uses it", "overlay")
                 .assumes("seeds do not restart while peers join: they forget the earlier ones")
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, p: {run: gossip-lab-peer, count: 7}}")
                 .transport(config -> self -> new LabCodec(config.dialect(), self))

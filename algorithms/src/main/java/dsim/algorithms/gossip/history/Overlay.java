@@ -16,22 +16,32 @@ import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
-/// The graph of live peers. Two peers are linked if each has the other among its neighbours. Links to dead peers and
-/// one-sided links do not count.
+/// The graph of live peers. Two peers are linked if each has the other among its neighbours. But in a dialect without
+/// requests for links, a peer uses a link that the other end may never learn of, so one end is enough. Links to dead
+/// peers do not count.
 public final class Overlay extends OverlayGraph implements StateSink {
 
     private final AddressNumbers numbers = new AddressNumbers();
     private final List<Peer> peers = new ArrayList<>();
     private long changes;
     private IntConsumer onDegree = _ -> {};
+    private final boolean isOneEndEnough;
+
+    /// The names of the peers that have reported a link; kept only if [#isOneEndEnough].
+    private final Set<String> choosers = new HashSet<>();
 
     private static final class Peer {
         private boolean hasJoined;
         private long incarnation;
+
+        /// The number of links that both ends know.
         private int degree;
 
         /// The number of live peers that have it among their neighbours.
@@ -46,13 +56,27 @@ public final class Overlay extends OverlayGraph implements StateSink {
         private final IntSet neighbours = new IntSet();
     }
 
+    /// Creates an empty overlay.
+    ///
+    /// @param isOneEndEnough whether peers take their neighbours without asking them
+    public Overlay(boolean isOneEndEnough) {
+        this.isOneEndEnough = isOneEndEnough;
+    }
+
     @Override
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.OBSERVATION) {
             if (event.subject() instanceof NeighboursAdded added) {
                 int node = numberOf(event.node());
                 peers.get(node).state = State.ALIVE;
-                added.neighbours().forEach(neighbour -> add(node, numberOf(neighbour.address())));
+                if (isOneEndEnough) {
+                    choosers.add(event.node().name());
+                }
+                for (PeerId neighbour : added.neighbours()) {
+                    if (!isConnectionOfChooser(neighbour.address())) {
+                        add(node, numberOf(neighbour.address()));
+                    }
+                }
                 change();
             } else if (event.subject() instanceof DeclaredDead dead) {
                 declareDead(numberOf(event.node()), numberOf(dead.neighbour().address()));
@@ -75,6 +99,12 @@ public final class Overlay extends OverlayGraph implements StateSink {
                 change();
             }
         }
+    }
+
+    /// A chosen peer may know its chooser only by a connection. That connection is no further peer, and the chooser has
+    /// already reported the link.
+    private boolean isConnectionOfChooser(Address address) {
+        return isOneEndEnough && numbers.find(address) < 0 && choosers.contains(address.name());
     }
 
     /// Live, the name of a node in the trace differs from the address that others know.
@@ -118,7 +148,7 @@ public final class Overlay extends OverlayGraph implements StateSink {
         if (peers.get(node).hasJoined) {
             peers.get(neighbour).watchers += sign;
         }
-        if (isLinked(node, neighbour)) {
+        if (isMutual(node, neighbour)) {
             peers.get(node).degree += sign;
             peers.get(neighbour).degree += sign;
             onDegree.accept(node);
@@ -127,12 +157,25 @@ public final class Overlay extends OverlayGraph implements StateSink {
     }
 
     private boolean isLinked(int one, int other) {
+        return isOneEndEnough ? uses(one, other) || uses(other, one) : isMutual(one, other);
+    }
+
+    private boolean isMutual(int one, int other) {
+        return uses(one, other) && peers.get(other).neighbours.contains(one);
+    }
+
+    private boolean uses(int one, int other) {
         Peer first = peers.get(one);
         Peer second = peers.get(other);
-        return first.hasJoined
-                && second.hasJoined
-                && first.neighbours.contains(other)
-                && second.neighbours.contains(one);
+        return first.hasJoined && second.hasJoined && first.neighbours.contains(other);
+    }
+
+    /// A peer's neighbours, and any peers that use a link to it without its knowledge.
+    private IntStream contacts(int number) {
+        IntSet known = peers.get(number).neighbours;
+        IntStream unknown = IntStream.range(0, isOneEndEnough ? peers.size() : 0)
+                .filter(other -> uses(other, number) && !known.contains(other));
+        return IntStream.concat(Arrays.stream(known.toArray()), unknown);
     }
 
     private void change() {
@@ -170,7 +213,7 @@ public final class Overlay extends OverlayGraph implements StateSink {
         return number >= 0 && peers.get(number).watchers > 0;
     }
 
-    /// The number of links of a peer; 0 if it is unknown.
+    /// The number of links of a peer that both ends know; 0 if it is unknown.
     int degree(Address peer) {
         int number = numbers.find(peer);
         return number < 0 ? 0 : peers.get(number).degree;
@@ -178,6 +221,11 @@ public final class Overlay extends OverlayGraph implements StateSink {
 
     @Override
     public int[] degrees() {
+        if (isOneEndEnough) {
+            return Arrays.stream(graph())
+                    .mapToInt(neighbours -> neighbours.length)
+                    .toArray();
+        }
         return peers.stream()
                 .filter(peer -> peer.hasJoined)
                 .mapToInt(peer -> peer.degree)
@@ -192,7 +240,7 @@ public final class Overlay extends OverlayGraph implements StateSink {
 
     private GraphDiagram.Node node(int number) {
         Peer peer = peers.get(number);
-        int[] linked = Arrays.stream(peer.neighbours.toArray())
+        int[] linked = contacts(number)
                 .filter(other -> isLinked(number, other) || peers.get(other).state != State.ALIVE)
                 .toArray();
         return new GraphDiagram.Node(
@@ -213,8 +261,7 @@ public final class Overlay extends OverlayGraph implements StateSink {
         for (int number = 0; number < positions.length; number++) {
             int node = number;
             if (peers.get(node).hasJoined) {
-                graph[positions[node]] = Arrays.stream(
-                                peers.get(node).neighbours.toArray())
+                graph[positions[node]] = contacts(node)
                         .filter(neighbour -> isLinked(node, neighbour))
                         .map(neighbour -> positions[neighbour])
                         .toArray();

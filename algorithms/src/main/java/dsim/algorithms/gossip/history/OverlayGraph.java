@@ -31,7 +31,7 @@ public abstract class OverlayGraph implements TraceSink {
                 overlay.metric(
                         "overlay.edges",
                         COUNT,
-                        "links between live peers at the end; both peers must know the link",
+                        "links between live peers at the end; both peers must know the link, unless peers link without asking",
                         OverlayGraph::edges),
                 overlay.metric(
                         "overlay.degrees",

@@ -152,7 +152,7 @@ public final class Classroom {
     }
 
     Overlay overlay() {
-        return listen(new Overlay());
+        return listen(new Overlay(/* isOneEndEnough= */ false));
     }
 
     Classroom crash(Duration at, Address node) {

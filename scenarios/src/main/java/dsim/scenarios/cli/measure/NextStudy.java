@@ -76,6 +76,15 @@ final class NextStudy {
         return 10 * tooEarly > starts.size();
     }
 
+    /// Whether the run may stop before the last peer has had the time for its join.
+    boolean isStopTooEarly() {
+        Duration allJoined = Collections.max(starts()).plus(gap);
+        return scenario.stop()
+                .at()
+                .filter(stop -> stop.compareTo(allJoined) < 0)
+                .isPresent();
+    }
+
     /// Lets at least 100 peers join one after the other, before any crash and before the stop, with at least five
     /// seeds.
     void letEnoughPeersJoin() {

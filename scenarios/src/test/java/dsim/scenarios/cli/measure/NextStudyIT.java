@@ -3,6 +3,7 @@ package dsim.scenarios.cli.measure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.document.Status;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
@@ -82,6 +83,31 @@ class NextStudyIT {
         assertTrue(study.at("/overlays/0/alphaUsual").isNumber());
         assertEquals("untested", study.at("/overlays/0/verdictQuoted").asString());
         assertEquals(List.of(), next(study));
+    }
+
+    /// The last three of twelve peers start after 1.8 s, so they have no link at 4.85 s.
+    @Test
+    void unfinishedJoinsGetNoVerdictButALaterStop() throws IOException {
+        peers("time.sleep(3)", "");
+
+        JsonNode study = study("s.yaml --seeds 1..2 --set stop.at=4.85s");
+
+        assertEquals("untested", study.at("/overlays/0/verdictQuoted").asString());
+        assertTrue(study.at("/overlays/0/alphaShown").isNull());
+        String command = next(study).getFirst();
+        assertTrue(command.contains("stop.at=") && !command.contains("stop.at=4.85s"), command);
+    }
+
+    @Test
+    void aLineThatHasLostALinkLeavesNoAlpha() throws IOException {
+        peers("if n == 7: print('add', 'p99')", "");
+
+        Shell.Said said = lab.dsim("measure alpha s.yaml --seeds 1..2 --bootstrap 0 --json");
+
+        JsonNode study = JsonMapper.shared().readTree(said.out());
+        assertEquals(ExitCode.of(Status.VACUOUS), said.exitCode());
+        assertEquals(0, study.path("overlays").size());
+        assertTrue(study.get("answer").toString().contains("p99"), said.out());
     }
 
     @Test
