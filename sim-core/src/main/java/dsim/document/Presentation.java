@@ -10,14 +10,13 @@ import java.util.Optional;
 /// @param verdictWords the words that people read in place of the names of some statuses
 /// @param mainFigures the figures among these sections come before the report's other figures; the report need not
 ///     contain them
-/// @param closing the short answer ends with these sections, so that they neither scroll off the screen nor are left
-///     out
+/// @param shortWarnings the warnings of the short form, if it needs fewer than the whole report
 /// @param foldAfter a page shows the sections after this section only when the reader unfolds them
 /// @param failure the failed check that each figure names
 public record Presentation(
         ImmutableMap<Status, String> verdictWords,
         ImmutableList<Section> mainFigures,
-        ImmutableList<Section> closing,
+        Optional<Section> shortWarnings,
         Optional<Section> foldAfter,
         Optional<Failure> failure,
         ImmutableSet<Wish> wishes) {
@@ -25,8 +24,7 @@ public record Presentation(
     /// The presentation of a report without wishes.
     public static final Presentation PLAIN = new Presentation(
             ImmutableMap.of(),
-            ImmutableList.of(),
-            ImmutableList.of(),
+            ImmutableList.of(), Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             ImmutableSet.of());
@@ -49,7 +47,7 @@ public record Presentation(
                 .putAll(verdictWords)
                 .put(status, word)
                 .buildKeepingLast();
-        return new Presentation(words, mainFigures, closing, foldAfter, failure, wishes);
+        return new Presentation(words, mainFigures, shortWarnings, foldAfter, failure, wishes);
     }
 
     /// Returns a copy for a partner that has answered, so that people read "no result" instead of "unreachable".
@@ -58,25 +56,24 @@ public record Presentation(
     }
 
     public Presentation withMainFigures(Iterable<? extends Section> sections) {
-        return new Presentation(verdictWords, ImmutableList.copyOf(sections), closing, foldAfter, failure, wishes);
+        return new Presentation(verdictWords, ImmutableList.copyOf(sections), shortWarnings, foldAfter, failure, wishes);
     }
 
-    public Presentation withClosing(Iterable<? extends Section> sections) {
-        return new Presentation(verdictWords, mainFigures, ImmutableList.copyOf(sections), foldAfter, failure, wishes);
+    public Presentation withShortWarnings(Section warnings) { return new Presentation(verdictWords, mainFigures, Optional.of(warnings), foldAfter, failure, wishes);
     }
 
     public Presentation withFoldAfter(Section lastShown) {
-        return new Presentation(verdictWords, mainFigures, closing, Optional.of(lastShown), failure, wishes);
+        return new Presentation(verdictWords, mainFigures, shortWarnings, Optional.of(lastShown), failure, wishes);
     }
 
     public Presentation withFailure(Failure first) {
-        return new Presentation(verdictWords, mainFigures, closing, foldAfter, Optional.of(first), wishes);
+        return new Presentation(verdictWords, mainFigures, shortWarnings, foldAfter, Optional.of(first), wishes);
     }
 
     public Presentation with(Wish wish) {
         ImmutableSet<Wish> all =
                 ImmutableSet.<Wish>builder().addAll(wishes).add(wish).build();
-        return new Presentation(verdictWords, mainFigures, closing, foldAfter, failure, all);
+        return new Presentation(verdictWords, mainFigures, shortWarnings, foldAfter, failure, all);
     }
 
     public boolean has(Wish wish) {

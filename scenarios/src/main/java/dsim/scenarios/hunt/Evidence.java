@@ -1,5 +1,6 @@
 package dsim.scenarios.hunt;
 
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.Iterables;
@@ -120,10 +121,7 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
         String reason = Stream.concat(untested, idleFaults(vacuous)).findFirst().orElse("a watch rule matched no line");
         return String.join(
                 " ",
-                Iterables.concat(
-                        EarlyExits.in(vacuous.sections()).sentences(),
-                        AllowedExceptions.in(vacuous.sections()).sentences(),
-                        List.of(reason)));
+                Iterables.concat(vacuous.hints().around(Answer.of()).sentences(), List.of(reason)));
     }
 
     /// A clause on each planned fault that should have had an effect, and had none.

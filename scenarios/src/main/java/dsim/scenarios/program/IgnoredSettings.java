@@ -20,16 +20,6 @@ public final class IgnoredSettings {
                 : ImmutableList.of(new Paragraphs(KEY, "Not simulated", settings));
     }
 
-    /// The settings that the sections of a run's result list. A run that has passed lists none.
-    public static ImmutableList<String> in(List<Section> ofResult) {
-        for (Section section : ofResult) {
-            if (section instanceof Paragraphs settings && settings.key().equals(KEY)) {
-                return settings.paragraphs();
-            }
-        }
-        return ImmutableList.of();
-    }
-
     /// The sentence that stands beside the verdict; an empty answer if there are no settings.
     public static Answer answer(List<String> settings) {
         return settings.isEmpty()

@@ -35,9 +35,9 @@ final class LastLines implements StateSink {
         return Optional.ofNullable(lines.get(node));
     }
 
-    /// The sections for the report, with the nodes in the order of the scenario; none if no program has printed
+    /// The section for the report, with the nodes in the order of the scenario; empty if no program has printed
     /// anything.
-    ImmutableList<Section> sections(Scenario scenario) {
+    Optional<Section> section(Scenario scenario) {
         Section facts = new Facts(
                 "lastLines",
                 lines.size() > NODES_MAX
@@ -52,7 +52,6 @@ final class LastLines implements StateSink {
                                 Ascii.truncate(lines.getOrDefault(node, ""), LENGTH_MAX, "...")))
                         .collect(ImmutableList.toImmutableList()));
         return lines.isEmpty()
-                ? ImmutableList.of()
-                : ImmutableList.of(facts, Answer.of().showing(facts));
+                ? Optional.empty() : Optional.of(facts);
     }
 }

@@ -1,5 +1,6 @@
 package dsim.scenarios.run;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
@@ -36,7 +37,7 @@ import java.util.Optional;
 /// @param roles the changes of roles over time
 /// @param sections the sections that the algorithms add to the report
 /// @param theory the theoretical results that apply to the run, one sentence each
-/// @param warnings the limitations of the result, one sentence each
+/// @param limitations the [#warnings] with their kinds
 /// @param doubts what dsim could only guess; the verdicts and metrics already allow for it
 /// @param thrown the exception of an actor that ended the run
 /// @param ending how the run has ended
@@ -45,6 +46,8 @@ import java.util.Optional;
 /// @param duties the duties that the checkers of programs have judged
 /// @param causes the causes of a failed or vacuous run, if dsim has searched for them
 /// @param trail the events that led to the first failure; empty if the run has not failed, or was not explained
+/// @param story the story of the first failure, under the same condition as the trail
+/// @param hints the likely reasons why programs have not passed
 public record RunResult(
         Scenario scenario,
         Status outcome,
@@ -57,15 +60,19 @@ public record RunResult(
         ImmutableList<RoleChange> roles,
         ImmutableList<Section> sections,
         ImmutableList<String> theory,
-        ImmutableList<String> warnings,
-        Doubts doubts,
+        ImmutableList<Warning> limitations, Doubts doubts,
         Optional<Throwable> thrown,
         Ending ending,
         int plannedFaults,
         Optional<FinishedElection> finishedElection,
         ImmutableList<Duty> duties,
         Optional<Causes> causes,
-        ImmutableList<Trail.Row> trail) {
+        ImmutableList<Trail.Row> trail, Optional<FailureStory> story, ProgramHints hints) {
+
+    /// The limitations of the result, one sentence each.
+    public ImmutableList<String> warnings() {
+        return ImmutableList.copyOf(Lists.transform(limitations, Warning::text));
+    }
 
     /// The number of client requests with an outcome.
     public long requests(ClientRequest.Outcome withOutcome) {
@@ -126,20 +133,20 @@ public record RunResult(
         return copy.build();
     }
 
-    /// This result with the metrics, warnings and duties that are known once all programs have ended.
+    /// This result with the metrics, warnings, duties and hints that are known once all programs have ended.
     RunResult withFindings(
-            ImmutableSortedMap<String, Measured> allMetrics, List<String> allWarnings, List<Duty> judged) {
+            ImmutableSortedMap<String, Measured> allMetrics, List<Warning> allWarnings, List<Duty> judged, ProgramHints found) {
         Copy copy = new Copy(this);
         copy.metrics = allMetrics;
         copy.warnings = ImmutableList.copyOf(allWarnings);
-        copy.duties = ImmutableList.copyOf(judged);
+        copy.duties = ImmutableList.copyOf(judged); copy.hints = found;
         return copy.build();
     }
 
-    /// This result with its causes and its trail. The sections that show them come before all other sections.
-    RunResult withExplanation(Optional<Causes> found, List<Trail.Row> rows, List<Section> first) {
+    /// This result with its causes, its trail and its story. The sections that show the causes come before all other sections.
+    RunResult withExplanation(Optional<Causes> found, List<Trail.Row> rows, Optional<FailureStory> told, List<? extends Section> first) {
         Copy copy = new Copy(this);
-        copy.causes = found;
+        copy.causes = found; copy.story = told;
         copy.trail = ImmutableList.copyOf(rows);
         copy.sections = ImmutableList.copyOf(Iterables.concat(first, sections));
         return copy.build();
@@ -160,11 +167,11 @@ public record RunResult(
         private ImmutableList<Verdict> verdicts;
         private ImmutableSortedMap<String, Measured> metrics;
         private ImmutableList<Section> sections;
-        private ImmutableList<String> warnings;
+        private ImmutableList<Warning> warnings;
         private int plannedFaults;
         private ImmutableList<Duty> duties;
         private Optional<Causes> causes;
-        private ImmutableList<Trail.Row> trail;
+        private ImmutableList<Trail.Row> trail; private Optional<FailureStory> story; private ProgramHints hints;
 
         Copy(RunResult original) {
             this.original = original;
@@ -172,11 +179,11 @@ public record RunResult(
             verdicts = original.verdicts;
             metrics = original.metrics;
             sections = original.sections;
-            warnings = original.warnings;
+            warnings = original.limitations;
             plannedFaults = original.plannedFaults;
             duties = original.duties;
             causes = original.causes;
-            trail = original.trail;
+            trail = original.trail; story = original.story; hints = original.hints;
         }
 
         RunResult build() {
@@ -199,8 +206,7 @@ public record RunResult(
                     plannedFaults,
                     original.finishedElection,
                     duties,
-                    causes,
-                    trail);
+                    causes, trail, story, hints);
         }
     }
 }

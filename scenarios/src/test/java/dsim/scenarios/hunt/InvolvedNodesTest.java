@@ -46,7 +46,7 @@ class InvolvedNodesTest {
         List<String> highest = Lists.transform(
                 result.ledger().lines().getFirst().parts(),
                 part -> part.getLast().host());
-        String trail = FailureStory.in(result).getFirst().toString();
+        String trail = result.story().orElseThrow().table().toString();
         assertEquals(2, highest.size());
         assertEquals(
                 highest.stream().sorted().toList(),

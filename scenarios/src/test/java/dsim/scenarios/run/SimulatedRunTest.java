@@ -84,7 +84,7 @@ class SimulatedRunTest {
 
         assertEquals(Status.FAIL, run.outcome());
         assertEquals(isRepeated ? 2 : 1, counter.runs);
-        assertFalse(FailureStory.in(run).isEmpty());
+        assertFalse(run.story().isEmpty());
     }
 
     private static final class StartCounter implements TrailRecorder.Follower {

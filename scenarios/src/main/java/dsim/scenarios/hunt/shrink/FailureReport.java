@@ -75,7 +75,7 @@ public final class FailureReport {
 
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         Failure failure = smallest.failure();
-        sections.addAll(FailureStory.in(smallest.result())).add(facts(failure));
+        sections.addAll(story(smallest).sections()).add(facts(failure));
         ImmutableList<String> variations = Variations.explained(smallest, _ -> true);
         if (!variations.isEmpty()) {
             sections.add(new Paragraphs("variations", "What varies in the failing scenario", variations));
@@ -104,6 +104,10 @@ public final class FailureReport {
         return sections.build();
     }
 
+    private static FailureStory story(ScenarioShrinker.Failing smallest) {
+        return smallest.result().story().orElseThrow();
+    }
+
     private static String removal(List<String> nodes) {
         List<String> names = new ArrayList<>(nodes);
         if (names.size() > NAMES_MAX) {
@@ -115,7 +119,7 @@ public final class FailureReport {
 
     /// The trail as lines, for the JSON field `events`. Readers see it as a table.
     private static Listing events(ScenarioShrinker.Failing smallest) {
-        Table trail = (Table) FailureStory.in(smallest.result()).getFirst();
+        Table trail = story(smallest).table();
         return new Listing(
                 "events",
                 "",

@@ -1,5 +1,6 @@
 package dsim.scenarios.live.judge;
 
+import dsim.scenarios.run.Warning;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -180,8 +181,7 @@ final class LocalJudge implements TraceSink {
                 ImmutableList.of(),
                 sections,
                 ImmutableList.of(),
-                Stream.concat(mismatches.warnings().stream(), warnings.all().stream())
-                        .collect(ImmutableList.toImmutableList()),
+                Warning.others(Stream.concat(mismatches.warnings().stream(), warnings.all().stream()).toList()),
                 counted.doubts(),
                 counted.thrown(),
                 counted.ending(),
@@ -189,7 +189,7 @@ final class LocalJudge implements TraceSink {
                 Optional.empty(),
                 counted.duties(),
                 counted.causes(),
-                counted.trail());
+                counted.trail(), counted.story(), counted.hints());
     }
 
     private static ImmutableList<Section> electionCost(Metric messages) {

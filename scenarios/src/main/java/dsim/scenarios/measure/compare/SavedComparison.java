@@ -233,12 +233,8 @@ public final class SavedComparison {
     }
 
     private Document addTo(Document report) {
-        ImmutableList<String> said = ImmutableList.copyOf(sentences);
-        List<Section> answers =
-                List.of(new Answer(said, ImmutableList.of()), Emphasis.DETAIL.of(details.toArray(String[]::new)));
+        List<Section> answers = List.of(Emphasis.PLAIN.of(sentences).closingWith(closing), Emphasis.DETAIL.of(details));
         return report.withSections(Iterables.concat(answers, report.sections(), sections))
-                .withNext(Iterables.concat(next, report.next()))
-                .presented(
-                        plain -> plain.withClosing(Iterables.concat(closing, List.of(new Paragraphs("", "", said)))));
+                .withNext(Iterables.concat(next, report.next()));
     }
 }

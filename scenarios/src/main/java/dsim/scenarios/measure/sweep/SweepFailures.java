@@ -107,11 +107,7 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
     }
 
     private static ImmutableList<String> sentencesOfAlgorithms(RunResult result) {
-        List<Section> story = FailureStory.in(result);
-        return Answer.in(result.sections().stream()
-                        .filter(section -> !story.contains(section))
-                        .toList())
-                .sentences();
+        return Answer.in(result.sections()).sentences();
     }
 
     /// Warns of exceptions and limits, because the numbers of such runs distort the means; empty if all runs were

@@ -27,12 +27,12 @@ final class ReportSections {
     private final boolean isPageOfFailure;
 
     ReportSections(RunResult result, List<Section> ofCommand, Optional<SpaceTime> player) {
-        story = FailureStory.in(result);
+        story = result.story().map(FailureStory::sections).orElse(ImmutableList.of());
         isPageOfFailure = player.isPresent() && !story.isEmpty();
         for (Section section : result.sections()) {
             if (section instanceof RingDiagram || section instanceof GraphDiagram) {
                 topology.add(section);
-            } else if (!story.contains(section)) {
+            } else {
                 details.add(section);
             }
         }

@@ -1,5 +1,6 @@
 package dsim.scenarios.run.report;
 
+import dsim.document.ShortForm;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -28,7 +29,6 @@ import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RequestReport;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.Warnings;
 import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.run.trail.AllowedExceptions;
 import dsim.scenarios.run.trail.EarlyExits;
@@ -54,11 +54,12 @@ final class RunAnswer {
     /// The types of RMI's pings, answers and garbage collection, which outnumber the calls of a program.
     private static final ImmutableSet<String> OF_RMI = ImmutableSet.of("Rmi", "Return", "dirty", "clean");
 
-    /// The keys of the sections that the trail of a failure makes needless in a short answer.
-    private static final ImmutableSet<String> IN_TRAIL = ImmutableSet.of("lastLines", "lostData");
-
     private final RunResult result;
     private final RunStory story;
+
+    /// The answers of the run's algorithms.
+    private final Answer own;
+
     private final StoryRows rows;
     private final boolean isLive;
 
@@ -69,76 +70,67 @@ final class RunAnswer {
 
         this.showsQuestion = showsQuestion;
         this.isLive = isLive;
-        this.result = result;
+        this.result = result; this.own = Answer.in(result.sections());
         this.story = new RunStory(result);
         this.rows = new StoryRows(story, result.virtualNanos());
     }
 
-    /// The answer.
+    /// The answer. If neither the algorithms nor the command have one, the metrics and messages take its place.
     ///
-    /// @param own the answers of the run's algorithms; without one, their metrics and messages take its place
+    /// @param ofCommand the answer of the command, which a failure does not shorten
     /// @param hasOwnFaults whether the user has changed the faults, and so wants to know what follows them
-    Answer with(Answer own, boolean hasOwnFaults) {
+    Answer with(Answer ofCommand, boolean hasOwnFaults) {
         List<String> onRoles = new ArrayList<>(story.winners());
-        if (hasOwnFaults && onRoles.isEmpty() && Emphasis.CONCLUSION.in(own).isEmpty()) {
+        if (hasOwnFaults && onRoles.isEmpty() && !ShortForm.hasConclusion(Answer.in(List.of(own, ofCommand)))) {
             onRoles.addAll(story.afterCrashes());
         }
         onRoles.addAll(story.gapsAndOverlaps(isLive));
         if (rows.mayHideLastRoles()) {
             onRoles.addAll(story.ends());
         }
-        return with(own, onRoles);
+        return with(ofCommand, onRoles);
     }
 
     /// The answer in one line. A line has no timeline, so it begins with the last holders of the roles.
     String inOneLine() {
-        Answer rest = with(Answer.in(result.sections()), story.gapsAndOverlaps(isLive));
+        Answer rest = with(Answer.of(), story.gapsAndOverlaps(isLive));
         return String.join(" ", Iterables.concat(story.ends(), rest.sentences()));
     }
 
-    private Answer with(Answer own, List<String> onRoles) {
-        Answer answer = FailureStory.in(result).isEmpty()
-                ? Answer.in(List.of(
-                        EarlyExits.in(result.sections()),
-                        ofWholeRun(own, onRoles),
-                        AllowedExceptions.in(result.sections())))
-                : ofFailure(own);
-        return Answer.in(List.of(answer, IgnoredSettings.answer(IgnoredSettings.in(result.sections()))));
+    private Answer with(Answer ofCommand, List<String> onRoles) {
+        Answer answer = result.story()
+                .map(told -> Answer.in(List.of(told.answer(), afterStory(ofCommand))))
+                .orElseGet(() -> result.hints().around(ofWholeRun(Answer.in(List.of(own, ofCommand)), onRoles)));
+        return Answer.in(List.of(answer, IgnoredSettings.answer(result.hints().ignored())));
     }
 
-    /// The given answer begins with the story of the first failure, which takes the place of the timeline and of the
-    /// counts.
-    private Answer ofFailure(Answer own) {
+    /// The story of the first failure takes the place of the timeline and of the counts. This answer follows it.
+    private Answer afterStory(Answer ofCommand) {
         Verdict first = FailureStory.firstFailure(result).orElseThrow();
-        if (EventLimit.isReportedBy(first)) {
-            // The algorithms would describe their unfinished work as their result.
-            // The types of messages help to find a loop.
-            Answer obstacles = new Answer(Emphasis.OBSTACLE.in(own), ImmutableList.of());
-            return Answer.in(List.of(Answer.in(FailureStory.in(result)), obstacles, Answer.of(messages())));
+        if (EventLimit.isReportedBy(first)) { // the types of messages help to find a loop
+            return Answer.in(List.of(ShortForm.obstacles(own), Answer.of(messages())));
         } else if (result.thrown().isPresent()) {
-            return Answer.in(List.of(Answer.in(FailureStory.in(result)), laterFailures(first)));
+            return laterFailures(first);
         }
-        List<Section> evidence = new ArrayList<>(own.evidence());
-        evidence.removeIf(section -> IN_TRAIL.contains(section.key()));
-        if (!result.scenario().hasPrograms()) {
-            evidence.removeAll(
-                    evidence.stream().filter(Table.class::isInstance).skip(1).toList());
-        }
-        List<String> sentences = new ArrayList<>(own.sentences());
-        sentences.remove(first.explanation() + ".");
-        List<String> details = new ArrayList<>(Answer.in(result.sections()).sentences());
-        details.removeAll(Answer.in(FailureStory.in(result)).sentences());
-        details.removeAll(Emphasis.PROBLEM.in(own));
-        Answer shown = new Answer(ImmutableList.copyOf(sentences), ImmutableList.copyOf(evidence), own.emphases());
+        Answer shown = Answer.in(List.of(hasUsersAlgorithm() ? own : ShortForm.afterFailure(own), ofCommand));
         String silence = first.atNanos() > result.virtualNanos()
                 ? "Nothing more can happen after " + story.time(result.virtualNanos())
                         + ": no message or timer is pending."
                 : "";
         return Answer.in(List.of(
-                hasUsersAlgorithm() ? shown : shown.with(Emphasis.DETAIL, details),
-                new Answer(ClaimSentences.of(result), ImmutableList.of()),
+                ShortForm.notRepeating(
+                        result.scenario().hasPrograms() ? shown : withOneTable(shown), first.explanation() + "."),
+                Emphasis.PLAIN.of(ClaimSentences.of(result)),
                 laterFailures(first),
                 Answer.of(silence, answersWithMessages() ? messages() : "")));
+    }
+
+    /// Beside the trail, a screen has room for only one table.
+    private static Answer withOneTable(Answer answer) {
+        List<Section> evidence = new ArrayList<>(answer.evidence());
+        evidence.removeAll(
+                evidence.stream().filter(Table.class::isInstance).skip(1).toList());
+        return new Answer(answer.statements(), ImmutableList.copyOf(evidence), answer.closing());
     }
 
     /// Users cannot give their sentences an [Emphasis], so a short answer keeps all of these sentences.
@@ -152,16 +144,16 @@ final class RunAnswer {
     /// A short answer shows one later failure of actors. It shows more for programs, whose authors have to mend each
     /// failure.
     private Answer laterFailures(Verdict first) {
-        Answer later = Answer.of(FailureStory.exceptionFirst(result).stream()
+        List<String> later = FailureStory.exceptionFirst(result).stream()
                 .filter(verdict -> FailureStory.isFailure(verdict) && !verdict.equals(first))
                 .limit(FAILURES_MAX - 1)
                 .map(verdict -> !isBound(verdict) && first.explanation().startsWith(verdict.explanation())
                         ? "The check '" + verdict.name() + "' fails for the same reason."
                         : failure(verdict))
-                .toArray(String[]::new));
-        return result.scenario().hasPrograms()
-                ? later
-                : later.with(Emphasis.DETAIL, later.sentences().stream().skip(1).toList());
+                .toList();
+        int shown = result.scenario().hasPrograms() ? later.size() : Math.min(1, later.size());
+        return Answer.in(List.of(
+                Emphasis.PLAIN.of(later.subList(0, shown)), Emphasis.DETAIL.of(later.subList(shown, later.size()))));
     }
 
     /// Two metrics may have the same value by chance.
@@ -171,24 +163,21 @@ final class RunAnswer {
                 && result.scenario().claims().get(position).limitedMetric().isPresent();
     }
 
-    /// If the run has not passed, the reasons and the problems come first, and only the conclusion follows them.
-    private Answer ofWholeRun(Answer own, List<String> onRoles) {
-        Answer results = results(own, onRoles);
+    /// The answer of a run without the story of a failure.
+    private Answer ofWholeRun(Answer given, List<String> onRoles) {
+        boolean hasPassed = result.outcome() == Status.PASS;
+        boolean isWholePass = hasPassed && !result.isInterrupted();
         List<String> reasons = result.isInterrupted() ? List.of(interruption()) : failures();
-        Set<String> sentences = new LinkedHashSet<>();
-        if (result.isInterrupted() || result.outcome() != Status.PASS) {
-            reasons.stream().limit(1).forEach(sentences::add);
-            sentences.addAll(Emphasis.PROBLEM.in(results));
-        }
-        sentences.addAll(conclusion(own));
-        List<String> others = new ArrayList<>(results.sentences());
-        others.addAll(reasons);
-        others.removeAll(sentences);
-        sentences.addAll(others);
-        Answer answer = new Answer(ImmutableList.copyOf(sentences), results.evidence(), results.emphases());
-        return result.outcome() == Status.PASS || isLive || result.scenario().hasPrograms() || hasUsersAlgorithm()
+        int leading = isWholePass ? 0 : Math.min(1, reasons.size());
+        Answer answer = ShortForm.ordered(
+                Answer.in(List.of(
+                        Emphasis.FAILURE.of(reasons.subList(0, leading)),
+                        results(hasPassed ? given : ShortForm.concluding(given), onRoles),
+                        Emphasis.PLAIN.of(reasons.subList(leading, reasons.size())))),
+                isWholePass);
+        return hasPassed || isLive || result.scenario().hasPrograms() || hasUsersAlgorithm()
                 ? answer
-                : answer.with(Emphasis.DETAIL, others);
+                : ShortForm.withoutPlain(answer);
     }
 
     private String interruption() {
@@ -198,28 +187,15 @@ final class RunAnswer {
                 + ". This answer describes only the run so far.";
     }
 
-    /// An answer that marks no conclusion begins with it, apart from the problems of a run that has not passed.
-    private List<String> conclusion(Answer own) {
-        List<String> marked = Emphasis.CONCLUSION.in(own);
-        if (!marked.isEmpty() || result.outcome() == Status.PASS) {
-            return marked;
-        }
-        return own.sentences().stream()
-                .filter(sentence -> !Emphasis.PROBLEM.in(own).contains(sentence))
-                .limit(1)
-                .toList();
-    }
-
-    private Answer results(Answer own, List<String> onRoles) {
+    private Answer results(Answer given, List<String> onRoles) {
         ImmutableList.Builder<Section> evidence = ImmutableList.builder();
         ImmutableList.Builder<String> sentences = ImmutableList.builder();
         ImmutableList<String> ofChecks = ClaimSentences.of(result);
-        evidence.add(rows.endingWith(showsQuestion ? "" : randomLoss())).addAll(own.evidence());
-        sentences.addAll(own.sentences()).addAll(onRoles);
+        sentences.addAll(onRoles);
         if (answersWithMessages()) {
             evidence.add(ownMetrics());
             sentences.add(messages());
-        } else if (own.sentences().isEmpty() && ofChecks.isEmpty()) {
+        } else if (given.statements().isEmpty() && ofChecks.isEmpty()) {
             evidence.add(metrics(), passedChecks());
             sentences.add(messages());
         } else if (ProgramOverlay.isIn(result.scenario())) {
@@ -229,7 +205,7 @@ final class RunAnswer {
             sentences.add("Requests of clients: " + Requests.summary(result::requests) + ".");
         }
         return Answer.in(List.of(
-                new Answer(sentences.addAll(ofChecks).build(), evidence.build(), own.emphases()),
+                Answer.of().showing(rows.endingWith(showsQuestion ? "" : randomLoss())), given, new Answer(sentences.addAll(ofChecks).build(), evidence.build()),
                 Emphasis.DETAIL.of(retransmissions().map(clause -> clause + ".").orElse(""))));
     }
 
@@ -274,22 +250,6 @@ final class RunAnswer {
                 .limit(FAILURES_MAX)
                 .map(this::failure)
                 .collect(ImmutableList.toImmutableList());
-    }
-
-    /// The warnings that a short answer can do without. If a run has not passed, its first sentence says why.
-    static ImmutableList<String> needlessWarnings(RunResult result) {
-        if (result.outcome() == Status.PASS) {
-            return ImmutableList.of();
-        }
-
-        return ImmutableList.<String>builder()
-                .addAll(Warnings.untested(result.verdicts()))
-                .addAll(
-                        result.scenario().hasPrograms()
-                                ? List.of()
-                                : List.of(RequestReport.notAllDone(Requests.summary(result::requests))))
-                .addAll(Warnings.unmeasured(result.scenario(), result.metrics()))
-                .build();
     }
 
     private Facts metrics() {

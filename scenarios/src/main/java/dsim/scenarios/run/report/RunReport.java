@@ -1,5 +1,7 @@
 package dsim.scenarios.run.report;
 
+import java.util.function.Predicate;
+import dsim.scenarios.run.Warning;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
@@ -60,7 +62,7 @@ public final class RunReport {
     private boolean hasEarlierResult;
     private Optional<SpaceTime> diagram = Optional.empty();
     private final List<Fact> facts = new ArrayList<>();
-    private final List<String> warnings;
+    private final List<Warning> warnings;
     private final List<Command> next = new ArrayList<>();
 
     /// The kind of host on which a run took place.
@@ -82,7 +84,7 @@ public final class RunReport {
     public RunReport(RunResult result) {
         this.result = result;
         this.scenario = result.scenario();
-        this.warnings = new ArrayList<>(result.warnings());
+        this.warnings = new ArrayList<>(result.limitations());
     }
 
     /// Sets where the run took place.
@@ -163,7 +165,7 @@ public final class RunReport {
 
     /// Adds warnings about the scenario's files to the run's warnings.
     public RunReport warnings(List<String> sentences) {
-        warnings.addAll(0, sentences);
+        warnings.addAll(0, Warning.others(sentences));
         return this;
     }
 
@@ -200,7 +202,10 @@ public final class RunReport {
             ofFigures = ofFigures.withFailure(
                     new Failure(failed.get().name(), failed.get().atNanos()));
         }
-        boolean hasUselessAnswer = unreachable.isPresent() && metrics.hasReceived() && !hasEarlierResult;
+        if (showsWarnings() && result.outcome() != Status.PASS) {
+ ofFigures = ofFigures.withShortWarnings(warnings(warning -> !warning.isSymptom()));
+ }
+ boolean hasUselessAnswer = unreachable.isPresent() && metrics.hasReceived() && !hasEarlierResult;
         return hasUselessAnswer ? ofFigures.withAnsweringPartner() : ofFigures;
     }
 
@@ -220,7 +225,7 @@ public final class RunReport {
                 .addAll(Iterables.filter(charts, Chart.class))
                 .addAll(remarks())
                 .addAll(doubts())
-                .add(footer(metrics), withNeededWarnings(Answer.in(List.of(answer(), chosenEnd()))))
+                .add(footer(metrics), Answer.in(List.of(answer(), chosenEnd())))
                 .build();
     }
 
@@ -238,7 +243,7 @@ public final class RunReport {
             remarks.add(new Paragraphs("theory", "Theory", result.theory()));
         }
         if (showsWarnings()) {
-            remarks.add(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(warnings)));
+            remarks.add(warnings(_ -> true));
         }
 
         return remarks;
@@ -249,12 +254,8 @@ public final class RunReport {
                 && (world == World.SIMULATED || !scenario.claims().isEmpty());
     }
 
-    /// The short form of a report leaves out the warnings that its answer makes needless.
-    private Answer withNeededWarnings(Answer answer) {
-        List<String> needed = new ArrayList<>(warnings);
-        return showsWarnings() && needed.removeAll(RunAnswer.needlessWarnings(result))
-                ? answer.showing(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(needed)))
-                : answer;
+    private Section warnings(Predicate<Warning> isShown) {
+        return new Paragraphs(Paragraphs.WARNINGS, "Warnings", warnings.stream().filter(isShown).map(Warning::text).collect(ImmutableList.toImmutableList()));
     }
 
     /// The sections that a command has added are its result, unless they contain an answer.
@@ -270,7 +271,7 @@ public final class RunReport {
             return ofRun.only(ofCommand);
         }
         boolean hasOwnFaults = overrides.stream().anyMatch(change -> TreePath.contains("faults", change.key()));
-        Answer answer = ofRun.with(Answer.in(Iterables.concat(result.sections(), sections)), hasOwnFaults);
+        Answer answer = ofRun.with(ofCommand, hasOwnFaults);
         return sections.stream().anyMatch(Answer.class::isInstance)
                 ? answer
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
@@ -291,7 +292,7 @@ public final class RunReport {
     }
 
     private static boolean isShown(Section section) {
-        return !section.key().equals("warnings")
+        return !section.key().equals(Paragraphs.WARNINGS)
                 && (section instanceof Facts || !section.title().isEmpty());
     }
 

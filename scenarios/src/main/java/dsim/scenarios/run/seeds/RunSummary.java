@@ -72,7 +72,7 @@ public record RunSummary(
                 select(result, Verdict::isVacuous),
                 ImmutableSortedMap.copyOf(metrics),
                 result.warnings(),
-                IgnoredSettings.in(result.sections()),
+                result.hints().ignored(),
                 judgement.faults(),
                 judgement.withoutRandomFaults());
     }

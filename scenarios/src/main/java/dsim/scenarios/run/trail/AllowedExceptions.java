@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /// Finds the exception to name if a run with `exceptions: allowed` does not pass. No check reports such an exception,
 /// but the thread that it has ended is often the cause.
 public final class AllowedExceptions implements StateSink {
-    private static final String KEY = "allowedException";
+    
     private static final int EXCEPTION_MAX = 160;
 
     /// The errors of connections in Python and Java. Correct programs raise them too, whenever a peer is down.
@@ -54,20 +54,8 @@ public final class AllowedExceptions implements StateSink {
         return firstOther.or(() -> firstOfConnection);
     }
 
-    /// The section for a run that has not passed.
-    public Optional<Section> section() {
-        return first().map(clause -> new Paragraphs(
-                KEY,
-                "",
-                ImmutableList.of(clause + ". The scenario allows exceptions, but this one may be the cause.")));
-    }
-
-    /// An answer with the exception of a run; it is empty if the run has passed, or had no allowed exception.
-    public static Answer in(List<Section> ofRun) {
-        return ofRun.stream()
-                .filter(section -> section.key().equals(KEY))
-                .findFirst()
-                .map(section -> new Answer(((Paragraphs) section).paragraphs(), ImmutableList.of()))
-                .orElse(Answer.of());
+    /// The sentence for a run that has not passed.
+    public Optional<String> sentence() {
+        return first().map(clause -> clause + ". The scenario allows exceptions, but this one may be the cause.");
     }
 }

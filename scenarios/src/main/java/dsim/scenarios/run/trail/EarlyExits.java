@@ -27,7 +27,7 @@ import java.util.function.Function;
 /// Notices programs that could not get going: they exit at their start, or end because they do not find a file.
 public final class EarlyExits implements TraceSink {
 
-    private static final String KEY = "earlyExits";
+    
     private static final long START_NANOS = 100_000_000;
     private static final int LINE_MAX = 100;
     private static final ImmutableList<String> MISSING_FILE =
@@ -80,8 +80,8 @@ public final class EarlyExits implements TraceSink {
         return false;
     }
 
-    /// A section that says so if all programs of a scenario have exited at their start.
-    public Optional<Section> section(Scenario scenario) {
+    /// A sentence that says so if all programs of a scenario have exited at their start.
+    public Optional<String> sentence(Scenario scenario) {
         List<Address> programs = scenario.nodes(Group::runsPrograms).toList();
         if (!exitedAtStart.containsAll(programs)) {
             return Optional.empty();
@@ -99,7 +99,7 @@ public final class EarlyExits implements TraceSink {
                         .stream())
                 .findFirst()
                 .orElse(".");
-        return Optional.of(new Paragraphs(KEY, "", ImmutableList.of(exits + ending)));
+        return Optional.of(exits + ending);
     }
 
     /// A warning that names the working directory of the first program that has missed a file.
@@ -114,12 +114,4 @@ public final class EarlyExits implements TraceSink {
         return (cwd.isEmpty() ? "" : "'" + cwd + "' in ") + "the group's folder (by default, the scenario's folder)";
     }
 
-    /// An answer that begins with the early exits of a run that has not passed; it is empty if some program went on.
-    public static Answer in(List<Section> ofRun) {
-        return ofRun.stream()
-                .filter(section -> section.key().equals(KEY))
-                .findFirst()
-                .map(section -> new Answer(((Paragraphs) section).paragraphs(), ImmutableList.of()).leadingWith(1))
-                .orElse(Answer.of());
-    }
 }

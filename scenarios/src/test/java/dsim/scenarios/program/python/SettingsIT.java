@@ -164,8 +164,7 @@ class SettingsIT {
     void refusedPackageIsNamedOnlyIfItCouldHavePreventedTheFailure(String name, int named) throws IOException {
         lab.with(name + ".py", "").with("p.py", "try: import " + name + "\nexcept ImportError: pass\n1 / 0");
 
-        assertThat(IgnoredSettings.in(
-                        lab.run("nodes: {a: {python: p.py}}").result().sections()))
+        assertThat(lab.run("nodes: {a: {python: p.py}}").result().hints().ignored())
                 .hasSize(named);
     }
 

@@ -66,7 +66,7 @@ class WaitingFaultTest {
 
         assertEquals(elected, result.roles().getFirst());
         assertEquals(String.join("; ", expected), new RunStory(result).moments().get(elected.atNanos()));
-        String trail = FailureStory.in(result).getFirst().toString();
+        String trail = result.story().orElseThrow().table().toString();
         assertTrue(trail.matches(".*" + expected.getFirst() + ".* crash.*"), trail);
     }
 

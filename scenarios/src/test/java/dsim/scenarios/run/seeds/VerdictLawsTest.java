@@ -329,15 +329,14 @@ class VerdictLawsTest {
                 run.roles(),
                 run.sections(),
                 run.theory(),
-                run.warnings(),
-                run.doubts(),
+                run.limitations(), run.doubts(),
                 run.thrown(),
                 run.ending(),
                 run.plannedFaults(),
                 run.finishedElection(),
                 run.duties(),
                 run.causes(),
-                run.trail());
+                run.trail(), run.story(), run.hints());
     }
 
     @ParameterizedTest

@@ -57,19 +57,13 @@ class AllowedExceptionsTest {
         Stream.of(raised.split(" / ", -1)).forEach(exception -> raise("lax", exception));
 
         assertThat(exceptions.first().orElseThrow()).contains("lax", named, "p.py:3");
-        assertThat(AllowedExceptions.in(exceptions.section().stream().toList()).sentences())
-                .singleElement()
-                .asString()
-                .contains(named);
+        assertThat(exceptions.sentence().orElseThrow()).contains(named);
     }
 
     @Test
     void leavesAForbiddenExceptionToItsCheck() {
         raise("strict", "KeyError");
 
-        assertEquals(Optional.empty(), exceptions.section());
-        assertThat(AllowedExceptions.in(List.of(new Paragraphs("other", "", ImmutableList.of("text"))))
-                        .sentences())
-                .isEmpty();
+        assertEquals(Optional.empty(), exceptions.sentence());
     }
 }

@@ -29,7 +29,7 @@ class LinesBeforeFailureTest {
         RunResult run = new Transcripts(directory)
                 .run(steps + ", oops", "start: {at: 0s}", "expect: [{finally: {prints: never}}]");
 
-        Table lines = (Table) FailureStory.in(run).stream()
+        Table lines = (Table) run.story().orElseThrow().further().stream()
                 .filter(section -> section.key().equals("linesBeforeFailure"))
                 .findFirst()
                 .orElseThrow();
