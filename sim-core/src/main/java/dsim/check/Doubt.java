@@ -13,7 +13,7 @@ import java.util.List;
 /// @param about the evidence that is uncertain
 /// @param node the node that the doubt is about, or [TraceEvent#noNode()]
 /// @param reason what is uncertain, as a clause without a full stop
-/// @param advice what the user can do, as a sentence without a full stop
+/// @param advice what the user can do, as a sentence without a full stop; empty if the reason says it
 public record Doubt(Kind kind, ImmutableSet<Basis> about, Address node, String reason, String advice) {
 
     /// The ways in which evidence can be uncertain.
@@ -45,6 +45,6 @@ public record Doubt(Kind kind, ImmutableSet<Basis> about, Address node, String r
 
     /// The reason and the advice, without a final full stop.
     public String withAdvice() {
-        return reason + ". " + advice;
+        return advice.isEmpty() ? reason : reason + ". " + advice;
     }
 }

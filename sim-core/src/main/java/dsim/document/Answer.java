@@ -60,7 +60,10 @@ public record Answer(
     /// Returns this answer with its first sentences above the evidence, so that the short form begins with the
     /// conclusion.
     public Answer leadingWith(int count) {
-        return new Answer(placed(count), ImmutableList.of(new Paragraphs("", "", sentences().subList(0, count))), closing)
+        return new Answer(
+                        placed(count),
+                        ImmutableList.of(new Paragraphs("", "", sentences().subList(0, count))),
+                        closing)
                 .showing(evidence.toArray(new Section[0]));
     }
 

@@ -24,7 +24,8 @@ public record Presentation(
     /// The presentation of a report without wishes.
     public static final Presentation PLAIN = new Presentation(
             ImmutableMap.of(),
-            ImmutableList.of(), Optional.empty(),
+            ImmutableList.of(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             ImmutableSet.of());
@@ -56,10 +57,12 @@ public record Presentation(
     }
 
     public Presentation withMainFigures(Iterable<? extends Section> sections) {
-        return new Presentation(verdictWords, ImmutableList.copyOf(sections), shortWarnings, foldAfter, failure, wishes);
+        return new Presentation(
+                verdictWords, ImmutableList.copyOf(sections), shortWarnings, foldAfter, failure, wishes);
     }
 
-    public Presentation withShortWarnings(Section warnings) { return new Presentation(verdictWords, mainFigures, Optional.of(warnings), foldAfter, failure, wishes);
+    public Presentation withShortWarnings(Section warnings) {
+        return new Presentation(verdictWords, mainFigures, Optional.of(warnings), foldAfter, failure, wishes);
     }
 
     public Presentation withFoldAfter(Section lastShown) {

@@ -31,9 +31,11 @@ public record ShortForm(ImmutableList<Section> sections) {
     }
 
     private static Optional<Section> warnings(Document report) {
-        return report.presentation().shortWarnings().or(() -> report.sections().stream()
-                .filter(section -> section.key().equals(Paragraphs.WARNINGS))
-                .findFirst());
+        return report.presentation()
+                .shortWarnings()
+                .or(() -> report.sections().stream()
+                        .filter(section -> section.key().equals(Paragraphs.WARNINGS))
+                        .findFirst());
     }
 
     /// The sentences that a page shows at its top.
@@ -103,8 +105,8 @@ public record ShortForm(ImmutableList<Section> sections) {
     }
 
     private static Answer demoted(Answer answer, Predicate<Emphasis> isDemoted) {
-        return answer.with(
-                Lists.transform(answer.statements(), each -> isDemoted.test(each.role()) ? each.as(Emphasis.DETAIL) : each));
+        return answer.with(Lists.transform(
+                answer.statements(), each -> isDemoted.test(each.role()) ? each.as(Emphasis.DETAIL) : each));
     }
 
     /// The obstacles alone, for a run that a limit has cut short. The other sentences would describe unfinished work as

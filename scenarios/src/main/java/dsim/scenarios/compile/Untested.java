@@ -4,12 +4,12 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.check.Trigger;
-import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Emphasis;
 import dsim.document.Numbers;
@@ -36,7 +36,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The parts of a scenario that a command has not tested. All commands report them in the same line, and in the same
 /// JSON fields.
@@ -151,7 +153,8 @@ public record Untested(
         return sentence(remedy, List.of());
     }
 
-    private Optional<String> sentence(String remedy, Collection<String> notApplied) {
+    /// Like [#sentence(String)], with a phrase for each key of the scenario that a live run has not applied.
+    public Optional<String> sentence(String remedy, Collection<String> notApplied) {
         List<String> parts = new ArrayList<>(notApplied);
         if (!programs.isEmpty()) {
             parts.add(named(unjudged()) + ", because " + named(programs.keySet().asList())
@@ -189,7 +192,7 @@ public record Untested(
         return WordList.abridged(names, NAMED_MAX);
     }
 
-    /// Adds the line, and the JSON fields that are not empty, to a report.
+    /// Adds the line, and the JSON fields that are not empty, to the report of several runs.
     public Document addTo(Document report) {
         return addTo(report, sentence());
     }
@@ -199,16 +202,19 @@ public record Untested(
         return addTo(report, sentence(remedy));
     }
 
-    /// Like [#addTo(Document)], for a live run that has not applied some keys of its scenario. Each key has a phrase
-    /// for the line.
-    public Document addTo(Document report, ImmutableMap<String, String> notApplied) {
-        Section keys = new Value.Fields(
-                        () -> ImmutableMap.of("notApplied", notApplied.keySet().asList()))
-                .asSection();
-        return addTo(notApplied.isEmpty() ? report : report.with(keys), sentence("", notApplied.values()));
+    private Document addTo(Document report, Optional<String> line) {
+        String summary = Stream.concat(Stream.of(report.summary()), caveat(line, report.status()).stream())
+                .filter(clause -> !clause.isEmpty())
+                .collect(Collectors.joining("; "));
+        return report.withSections(Iterables.concat(report.sections(), sections(line)))
+                .withVerdict(report.status(), summary);
     }
 
-    private Document addTo(Document report, Optional<String> line) {
+    /// The sections that show a [#sentence] in a report, with the JSON fields that are not empty.
+    public ImmutableList<Section> sections(Optional<String> line) {
+        if (line.isEmpty()) {
+            return ImmutableList.of();
+        }
         Map<String, List<String>> fields = Maps.filterValues(
                 ImmutableMap.of(
                         "setAside",
@@ -220,26 +226,25 @@ public record Untested(
                         "notJudged",
                         unjudged()),
                 names -> !names.isEmpty());
-        Document listed = checks().isEmpty()
-                ? report
-                : report.with(new Paragraphs(
-                        "", "Skipped checks, which apply only to the unchanged scenario", checks().asList()));
-        if (line.isEmpty()) {
-            return report;
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        if (!checks().isEmpty()) {
+            sections.add(new Paragraphs(
+                    "", "Skipped checks, which apply only to the unchanged scenario", checks().asList()));
         }
-        Document whole = listed.with(new Value.Fields(() -> fields).asSection());
-        return line.equals(of(setAside).sentence())
-                ? withCount(whole).with(Emphasis.DETAIL.of(line.get()))
-                : whole.with(Answer.of(line.get()));
+        Emphasis role = namesOnlySkippedChecks(line) ? Emphasis.DETAIL : Emphasis.PLAIN;
+        return sections.add(new Value.Fields(() -> fields).asSection(), role.of(line.get()))
+                .build();
     }
 
-    /// Counts the skipped checks beside the verdict. They cast no doubt on a failure, or on a shipped scenario.
-    private Document withCount(Document report) {
-        if (report.status() == Status.FAIL || setAside.isShipped()) {
-            return report;
-        }
-        String summary = (report.summary().isEmpty() ? "" : report.summary() + "; ")
-                + Numbers.counted(checks().size(), "check") + " not tested";
-        return report.withVerdict(report.status(), summary);
+    /// Counts the skipped checks for the verdict, in place of their sentence. They cast no doubt on a failure, or on a
+    /// shipped scenario.
+    public Optional<String> caveat(Optional<String> line, Status status) {
+        return line.isPresent() && namesOnlySkippedChecks(line) && status != Status.FAIL && !setAside.isShipped()
+                ? Optional.of(Numbers.counted(checks().size(), "check") + " not tested")
+                : Optional.empty();
+    }
+
+    private boolean namesOnlySkippedChecks(Optional<String> line) {
+        return line.equals(of(setAside).sentence());
     }
 }

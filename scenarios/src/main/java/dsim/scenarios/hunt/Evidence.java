@@ -1,12 +1,12 @@
 package dsim.scenarios.hunt;
 
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.check.Verdict;
+import dsim.document.Answer;
 import dsim.fault.FaultReport;
 import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.Scenario;
@@ -16,8 +16,6 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.seeds.Judgement;
 import dsim.scenarios.run.seeds.RunOutcome;
 import dsim.scenarios.run.text.RunText;
-import dsim.scenarios.run.trail.AllowedExceptions;
-import dsim.scenarios.run.trail.EarlyExits;
 import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.io.Serializable;
@@ -120,8 +118,7 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
                 .map(verdict -> "'" + verdict.name() + "' was not tested: " + RunText.explanation(verdict));
         String reason = Stream.concat(untested, idleFaults(vacuous)).findFirst().orElse("a watch rule matched no line");
         return String.join(
-                " ",
-                Iterables.concat(vacuous.hints().around(Answer.of()).sentences(), List.of(reason)));
+                " ", Iterables.concat(vacuous.hints().around(Answer.of()).sentences(), List.of(reason)));
     }
 
     /// A clause on each planned fault that should have had an effect, and had none.

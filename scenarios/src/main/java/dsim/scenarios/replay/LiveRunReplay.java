@@ -13,6 +13,8 @@ import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.live.report.LiveRunReport;
 import dsim.scenarios.live.report.LiveSentences;
 import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.report.Circumstances;
+import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.storage.Correction;
 import dsim.scenarios.storage.Origin;
 import dsim.trace.TraceSink;
@@ -56,12 +58,13 @@ public final class LiveRunReplay {
     /// The report of an identical replay.
     public Document report(
             ReplayedRecording replay, long wallMillis, Optional<SpaceTime> player, ProgressListener progress) {
-        Document report = LiveRunReport.of(replay, observer).document(wallMillis, player, progress);
-        return file.workspace()
-                .call()
-                .inSuggestionsOf(report)
-                .with(facts(replay))
-                .with(answer(replay));
+        LiveRunReport report = LiveRunReport.of(replay, observer);
+        Circumstances.Builder all = report.circumstances(file.workspace().call(), progress)
+                .wallMillis(wallMillis)
+                .diagram(player)
+                .remark(facts(replay))
+                .remark(answer(replay));
+        return new RunReport(report.run(), all.build()).document();
     }
 
     private static Facts facts(ReplayedRecording replay) {

@@ -16,6 +16,8 @@ import dsim.scenarios.hunt.cause.Investigation;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.advice.RunInputs;
 import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.report.Circumstances;
+import dsim.scenarios.run.report.CommandResult;
 import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.report.RunTimeline;
 import dsim.scenarios.storage.EditHistory;
@@ -32,7 +34,7 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
 
     /// The report of an identical replay for a terminal.
     public Document forTerminal() {
-        RunReport report = report();
+        Circumstances.Builder report = circumstances();
         if (Files.isRegularFile(SavedFile.locate(workspace, given))) { // a pipe cannot be read again
             List<Command> looks = FailureAdvice.commands(workspace, given, result());
             looks.forEach(report::next);
@@ -44,22 +46,22 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
             }
             Suspect.of(result()).ifPresent(node -> report.next(command("--debug", node)));
         }
-        Document run = inputs().finish(report, result());
+        Document run = new RunReport(result(), report.build()).document();
         String judged = verification.correctedResults().isEmpty() ? "" : " after the corrections above";
         return ReplayReport.withVerdictOfRun(run, run.summary() + judged + "; the replay is identical");
     }
 
     /// The report for JSON, CSV and the page.
     public Document forFiles(Optional<SpaceTime> diagram) {
-        RunReport report = report().diagram(diagram).next(command());
+        Circumstances.Builder report = circumstances().diagram(diagram).next(command());
         if (verification.difference().isPresent()) {
-            report.sections(ReplayReport.of(verification).sections());
+            report.command(CommandResult.of(ReplayReport.of(verification).sections()));
         } else {
-            report.sections(ImmutableList.of(
-                            new Paragraphs("corrected", "Corrected results", verification.correctedResults())))
+            report.command(CommandResult.of(ImmutableList.of(
+                            new Paragraphs("corrected", "Corrected results", verification.correctedResults()))))
                     .fact(Facts.fact("replay", identical()));
         }
-        return inputs().finish(report, result());
+        return new RunReport(result(), report.build()).document();
     }
 
     /// Says which run the verdict on a page is about.
@@ -85,8 +87,9 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
         return workspace.call().with(Iterables.concat(replay, List.of(options)));
     }
 
-    private RunReport report() {
-        RunReport report = new RunReport(verification.replay().again()).charts(timeline);
+    private Circumstances.Builder circumstances() {
+        Circumstances.Builder report =
+                inputs().addTo(Circumstances.simulated(), result()).charts(timeline);
         boolean hasPrograms = verification.run().stored().origin().programs().isPresent();
         if (hasPrograms && verification.difference().isEmpty()) {
             ReplayReport.verified(true, "yes: the programs have repeated the stored run")

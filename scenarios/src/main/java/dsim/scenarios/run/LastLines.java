@@ -3,7 +3,6 @@ package dsim.scenarios.run;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.document.Answer;
 import dsim.document.Facts;
 import dsim.document.Section;
 import dsim.scenarios.model.Scenario;
@@ -51,7 +50,6 @@ final class LastLines implements StateSink {
                                 node.host(),
                                 Ascii.truncate(lines.getOrDefault(node, ""), LENGTH_MAX, "...")))
                         .collect(ImmutableList.toImmutableList()));
-        return lines.isEmpty()
-                ? Optional.empty() : Optional.of(facts);
+        return lines.isEmpty() ? Optional.empty() : Optional.of(facts);
     }
 }

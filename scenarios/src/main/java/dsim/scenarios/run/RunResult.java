@@ -1,10 +1,11 @@
 package dsim.scenarios.run;
 
-import com.google.common.collect.Lists;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dsim.check.ClientRequest;
+import dsim.check.Doubt;
 import dsim.check.Verdict;
 import dsim.document.Section;
 import dsim.document.Status;
@@ -60,14 +61,17 @@ public record RunResult(
         ImmutableList<RoleChange> roles,
         ImmutableList<Section> sections,
         ImmutableList<String> theory,
-        ImmutableList<Warning> limitations, Doubts doubts,
+        ImmutableList<Warning> limitations,
+        Doubts doubts,
         Optional<Throwable> thrown,
         Ending ending,
         int plannedFaults,
         Optional<FinishedElection> finishedElection,
         ImmutableList<Duty> duties,
         Optional<Causes> causes,
-        ImmutableList<Trail.Row> trail, Optional<FailureStory> story, ProgramHints hints) {
+        ImmutableList<Trail.Row> trail,
+        Optional<FailureStory> story,
+        ProgramHints hints) {
 
     /// The limitations of the result, one sentence each.
     public ImmutableList<String> warnings() {
@@ -120,6 +124,15 @@ public record RunResult(
         return copy.build();
     }
 
+    /// This result with further doubts, which concern none of its checks and metrics. Internal: may change in any
+    /// release.
+    public RunResult doubting(List<Doubt> more) {
+        Copy copy = new Copy(this);
+        copy.doubts = new Doubts(ImmutableList.copyOf(Iterables.concat(doubts.all(), more)));
+        copy.outcome = copy.doubts.qualified(outcome);
+        return copy.build();
+    }
+
     /// This result as a vacuous one, with further verdicts that say why.
     RunResult vacuous(Verdict... reasons) {
         return withVerdicts(Status.VACUOUS, Iterables.concat(verdicts, ImmutableList.copyOf(reasons)));
@@ -135,18 +148,25 @@ public record RunResult(
 
     /// This result with the metrics, warnings, duties and hints that are known once all programs have ended.
     RunResult withFindings(
-            ImmutableSortedMap<String, Measured> allMetrics, List<Warning> allWarnings, List<Duty> judged, ProgramHints found) {
+            ImmutableSortedMap<String, Measured> allMetrics,
+            List<Warning> allWarnings,
+            List<Duty> judged,
+            ProgramHints found) {
         Copy copy = new Copy(this);
         copy.metrics = allMetrics;
         copy.warnings = ImmutableList.copyOf(allWarnings);
-        copy.duties = ImmutableList.copyOf(judged); copy.hints = found;
+        copy.duties = ImmutableList.copyOf(judged);
+        copy.hints = found;
         return copy.build();
     }
 
-    /// This result with its causes, its trail and its story. The sections that show the causes come before all other sections.
-    RunResult withExplanation(Optional<Causes> found, List<Trail.Row> rows, Optional<FailureStory> told, List<? extends Section> first) {
+    /// This result with its causes, its trail and its story. The sections that show the causes come before all other
+    /// sections.
+    RunResult withExplanation(
+            Optional<Causes> found, List<Trail.Row> rows, Optional<FailureStory> told, List<? extends Section> first) {
         Copy copy = new Copy(this);
-        copy.causes = found; copy.story = told;
+        copy.causes = found;
+        copy.story = told;
         copy.trail = ImmutableList.copyOf(rows);
         copy.sections = ImmutableList.copyOf(Iterables.concat(first, sections));
         return copy.build();
@@ -171,7 +191,10 @@ public record RunResult(
         private int plannedFaults;
         private ImmutableList<Duty> duties;
         private Optional<Causes> causes;
-        private ImmutableList<Trail.Row> trail; private Optional<FailureStory> story; private ProgramHints hints;
+        private ImmutableList<Trail.Row> trail;
+        private Optional<FailureStory> story;
+        private ProgramHints hints;
+        private Doubts doubts;
 
         Copy(RunResult original) {
             this.original = original;
@@ -183,7 +206,10 @@ public record RunResult(
             plannedFaults = original.plannedFaults;
             duties = original.duties;
             causes = original.causes;
-            trail = original.trail; story = original.story; hints = original.hints;
+            trail = original.trail;
+            story = original.story;
+            hints = original.hints;
+            doubts = original.doubts;
         }
 
         RunResult build() {
@@ -200,13 +226,16 @@ public record RunResult(
                     sections,
                     original.theory,
                     warnings,
-                    original.doubts,
+                    doubts,
                     original.thrown,
                     original.ending,
                     plannedFaults,
                     original.finishedElection,
                     duties,
-                    causes, trail, story, hints);
+                    causes,
+                    trail,
+                    story,
+                    hints);
         }
     }
 }

@@ -1,6 +1,5 @@
 package dsim.scenarios.run;
 
-import dsim.scenarios.run.Warning.Kind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import dsim.algorithm.MetricDefinition;
@@ -9,6 +8,7 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.MetricPart;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.check.ProgramOverlay;
+import dsim.scenarios.run.Warning.Kind;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,8 +28,10 @@ final class Warnings {
                 .addAll(withheld(scenario, metrics));
         for (Group group : scenario.groups()) {
             if (scenario.hasPrograms() && group.program().transport().carriesSender()) {
-                warnings.add(new Warning(Kind.OTHER, "group " + group.name() + " uses dsim's own wire format; 'explain " + group.algorithm()
-                        + "' shows whether it has a dialect for programs"));
+                warnings.add(new Warning(
+                        Kind.OTHER,
+                        "group " + group.name() + " uses dsim's own wire format; 'explain " + group.algorithm()
+                                + "' shows whether it has a dialect for programs"));
             }
         }
         return warnings.build();
@@ -38,7 +40,8 @@ final class Warnings {
     static ImmutableList<Warning> untested(List<Verdict> verdicts) {
         return verdicts.stream()
                 .filter(Verdict::isVacuous)
-                .map(verdict -> new Warning(Kind.UNTESTED, "'" + verdict.name() + "' was not tested: " + verdict.explanation()))
+                .map(verdict ->
+                        new Warning(Kind.UNTESTED, "'" + verdict.name() + "' was not tested: " + verdict.explanation()))
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -51,13 +54,19 @@ final class Warnings {
             }
             if (measured.value().isEmpty() && measure.metric() instanceof MetricPart part) {
                 Measured whole = metrics.get(part.whole().name());
-                warnings.add(new Warning(Kind.UNDONE, part.absenceAmong(
-                        whole == null ? List.of() : whole.parts().keySet().asList())));
+                warnings.add(new Warning(
+                        Kind.UNDONE,
+                        part.absenceAmong(
+                                whole == null
+                                        ? List.of()
+                                        : whole.parts().keySet().asList())));
             } else if (measured.samples() == 0) {
-                warnings.add(new Warning(Kind.UNDONE, "'" + measure.name() + "' has no samples"
-                        + (ProgramOverlay.METRICS.contains(measure) && !ProgramOverlay.isIn(scenario)
-                                ? ": programs need a watch rule with 'link' for it"
-                                : "")));
+                warnings.add(new Warning(
+                        Kind.UNDONE,
+                        "'" + measure.name() + "' has no samples"
+                                + (ProgramOverlay.METRICS.contains(measure) && !ProgramOverlay.isIn(scenario)
+                                        ? ": programs need a watch rule with 'link' for it"
+                                        : "")));
             }
         }
         return warnings.build();
@@ -69,7 +78,8 @@ final class Warnings {
                 .map(MetricDefinition::name)
                 .flatMap(name -> Optional.ofNullable(metrics.get(name))
                         .flatMap(Measured::doubt)
-                        .map(doubt -> new Warning(Kind.OTHER, "'" + name + "' has no value, because " + doubt.withAdvice()))
+                        .map(doubt ->
+                                new Warning(Kind.OTHER, "'" + name + "' has no value, because " + doubt.withAdvice()))
                         .stream())
                 .collect(ImmutableList.toImmutableList());
     }

@@ -9,6 +9,7 @@ import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.report.Circumstances;
 import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.report.RunTimeline;
 import dsim.scenarios.testkit.ScriptedNodes;
@@ -42,8 +43,10 @@ class LeaderVerdictsTest {
             RunTimeline timeline = new RunTimeline();
             RunResult run = ScenarioRun.of(withFault(seed, "cut: {between: [p3, [p1, p2, p4, p5, p6, p7]]}"), timeline);
             JsonNode spans = JsonMapper.shared()
-                    .valueToTree(JsonPrinter.object(
-                            new RunReport(run).charts(timeline).document()))
+                    .valueToTree(JsonPrinter.object(new RunReport(
+                                    run,
+                                    Circumstances.simulated().charts(timeline).build())
+                            .document()))
                     .requiredAt("/roles/spans");
 
             boolean isAllowed = longestOverlap(spans) <= HANDOVER_SECONDS;

@@ -8,7 +8,6 @@ import dsim.actor.Address;
 import dsim.fault.FaultReport;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import java.util.List;

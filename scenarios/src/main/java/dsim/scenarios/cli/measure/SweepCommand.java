@@ -307,7 +307,7 @@ public final class SweepCommand implements Callable<Integer> {
                 !vary.isEmpty() || changed.get().varies(),
                 this::again);
         Document document = untested.addTo(
-                idle.addTo(report.edits(changed.get().request().allEdits()).document()));
+                report.edits(changed.get().request().allEdits()).document().with(idle.answer()));
         document = OldBehaviour.of(changed.get().at(first.values()), first.scenario())
                 .map(old -> Answer.of(old.sentences().toArray(String[]::new)))
                 .map(document::with)

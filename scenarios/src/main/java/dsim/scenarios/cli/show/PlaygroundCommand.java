@@ -75,8 +75,7 @@ public final class PlaygroundCommand implements Callable<Integer> {
         texts.put(first.getKey(), PlaygroundOption.text(first.getValue()));
         scenarios.forEach((name, scenario) -> texts.put(name, PlaygroundOption.text(scenario)));
         Document report = DrawnRun.of(first.getValue().orThrow())
-                .report()
-                .next(console.call().with("run", first.getKey()))
+                .report(console.call().with("run", first.getKey()))
                 .document();
         file.write(HtmlPrinter.print(report, page.program(texts.buildKeepingLast(), menu(scenarios))));
         return ExitCode.OK;

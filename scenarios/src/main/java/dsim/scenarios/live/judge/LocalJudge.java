@@ -1,6 +1,5 @@
 package dsim.scenarios.live.judge;
 
-import dsim.scenarios.run.Warning;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -25,6 +24,7 @@ import dsim.scenarios.live.plan.Placement;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunEvaluator;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.Warning;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
@@ -181,7 +181,8 @@ final class LocalJudge implements TraceSink {
                 ImmutableList.of(),
                 sections,
                 ImmutableList.of(),
-                Warning.others(Stream.concat(mismatches.warnings().stream(), warnings.all().stream()).toList()),
+                Warning.others(Stream.concat(mismatches.warnings().stream(), warnings.all().stream())
+                        .toList()),
                 counted.doubts(),
                 counted.thrown(),
                 counted.ending(),
@@ -189,7 +190,9 @@ final class LocalJudge implements TraceSink {
                 Optional.empty(),
                 counted.duties(),
                 counted.causes(),
-                counted.trail(), counted.story(), counted.hints());
+                counted.trail(),
+                counted.story(),
+                counted.hints());
     }
 
     private static ImmutableList<Section> electionCost(Metric messages) {

@@ -7,7 +7,6 @@ import dsim.algorithm.LiveModeDefinition;
 import dsim.check.Trigger;
 import dsim.codec.Transport;
 import dsim.codec.WebSocket;
-import dsim.document.Document;
 import dsim.document.Status;
 import dsim.fault.FaultKind;
 import dsim.scenarios.compile.ParseResult;
@@ -203,21 +202,20 @@ public record LivePlan(
         return read(registry, known).orThrow();
     }
 
-    /// Adds to the verdict of a report which kinds of faults this run has left out, so that nobody thinks that the
+    /// A clause for the verdict that says which kinds of faults this run has left out, so that nobody thinks that the
     /// nodes survived them.
-    public Document namingLeftOutFaults(Document report, Scenario scenario) {
+    public Optional<String> leftOutFaults(Scenario scenario, Status status) {
         List<String> kinds = Stream.concat(
                         scenario.faults().entries().stream()
                                 .map(entry -> entry.fault().kind().toString()),
                         scenario.chaos().map(_ -> "chaos").stream())
                 .distinct()
                 .toList();
-        if (isAsPlanned() || (placement.isPresent() && report.status() == Status.UNREACHABLE) || kinds.isEmpty()) {
-            return report;
+        if (isAsPlanned() || (placement.isPresent() && status == Status.UNREACHABLE) || kinds.isEmpty()) {
+            return Optional.empty();
         }
-        String summary = report.summary() + "; the planned " + String.join(" and ", kinds)
-                + (kinds.size() == 1 ? " was" : " were") + " left out";
-        return report.withVerdict(report.status(), summary);
+        return Optional.of(
+                "the planned " + String.join(" and ", kinds) + (kinds.size() == 1 ? " was" : " were") + " left out");
     }
 
     /// Reads an address in a recording.

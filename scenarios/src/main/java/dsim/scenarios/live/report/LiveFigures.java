@@ -5,6 +5,7 @@ import dsim.document.Document;
 import dsim.reports.figure.Figures;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.report.Circumstances;
 import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.report.RunTimeline;
 import dsim.scenarios.show.diagram.LiveMessages;
@@ -26,9 +27,11 @@ public final class LiveFigures {
 
     /// Adds the figures after the report's own.
     public Document addTo(Document report, RunResult run) {
-        Document drawn = new RunReport(run)
-                .in(RunReport.World.LIVE)
-                .charts(timeline, diagram.nodeNames(run))
+        Document drawn = new RunReport(
+                        run,
+                        Circumstances.in(Circumstances.World.LIVE)
+                                .charts(timeline, diagram.nodeNames(run))
+                                .build())
                 .document();
         return report.presented(
                 plain -> plain.withMainFigures(Iterables.concat(Figures.of(report), Figures.of(drawn))));

@@ -1,15 +1,11 @@
 package dsim.scenarios.measure.compare;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
-import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Command;
-import dsim.document.Document;
 import dsim.document.Emphasis;
 import dsim.document.Facts;
 import dsim.document.Numbers;
-import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
@@ -25,6 +21,7 @@ import dsim.scenarios.request.RunLength;
 import dsim.scenarios.request.SavedSource;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.report.Circumstances;
 import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.storage.Results;
 import dsim.trace.Digest;
@@ -34,7 +31,7 @@ import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Puts a changed run beside the run without the change, over the same [Span].
@@ -66,11 +63,11 @@ public final class SavedComparison {
         this.interruption = interruption;
     }
 
-    /// Compares a run with the record or recording that it was made from. Returns a function that adds the result to a
-    /// report.
-    public static UnaryOperator<Document> of(Request request, RunResult now, TraceSink interruption) {
+    /// Compares a run with the record or recording that it was made from. Returns a function that adds the result to
+    /// the circumstances of a report.
+    public static Consumer<Circumstances.Builder> of(Request request, RunResult now, TraceSink interruption) {
         if (!(request.source() instanceof SavedSource)) {
-            return UnaryOperator.identity();
+            return _ -> {};
         }
         SavedComparison comparison = new SavedComparison(request, now, interruption);
         Optional<String> ofFee = comparison.baseline.remark();
@@ -232,9 +229,9 @@ public final class SavedComparison {
                 .toList();
     }
 
-    private Document addTo(Document report) {
-        List<Section> answers = List.of(Emphasis.PLAIN.of(sentences).closingWith(closing), Emphasis.DETAIL.of(details));
-        return report.withSections(Iterables.concat(answers, report.sections(), sections))
-                .withNext(Iterables.concat(next, report.next()));
+    private void addTo(Circumstances.Builder report) {
+        report.opening(Emphasis.PLAIN.of(sentences).closingWith(closing)).opening(Emphasis.DETAIL.of(details));
+        sections.forEach(report::remark);
+        next.forEach(report::next);
     }
 }

@@ -9,6 +9,7 @@ import dsim.check.Basis;
 import dsim.check.Doubt;
 import dsim.check.Measurement;
 import dsim.check.Verdict;
+import dsim.document.Status;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.program.WatchRule;
@@ -45,6 +46,11 @@ public record Doubts(ImmutableList<Doubt> all) {
     /// The doubt that keeps a run from passing, whatever its checks say.
     public Optional<Doubt> aboutWholeRun() {
         return withholding(List.of(Basis.Common.WHOLE_RUN));
+    }
+
+    /// The status of a run, which is no pass if the whole run is in doubt.
+    public Status qualified(Status status) {
+        return status == Status.PASS && aboutWholeRun().isPresent() ? Status.VACUOUS : status;
     }
 
     /// Returns the doubt that leaves a check undecided, given whether the check holds on the evidence that dsim has.

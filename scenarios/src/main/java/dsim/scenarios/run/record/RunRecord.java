@@ -9,6 +9,7 @@ import com.google.common.primitives.ImmutableLongArray;
 import dsim.reports.print.JsonPrinter;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.report.Circumstances;
 import dsim.scenarios.run.report.RunReport;
 import dsim.trace.Digest;
 import java.nio.charset.StandardCharsets;
@@ -86,8 +87,12 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
         return sealed(JsonPrinter.print(ImmutableMap.<String, Object>builder()
                 .putAll(Maps.filterKeys(origin, field -> !field.equals(HISTORY)))
                 .putAll(Maps.filterKeys(
-                        JsonPrinter.object(
-                                new RunReport(result).wallMillis(wallMillis).document()),
+                        JsonPrinter.object(new RunReport(
+                                        result,
+                                        Circumstances.simulated()
+                                                .wallMillis(wallMillis)
+                                                .build())
+                                .document()),
                         REPORTED::contains))
                 .put("definition", plan.definition())
                 .put("untilNanos", plan.until().map(Duration::toNanos))

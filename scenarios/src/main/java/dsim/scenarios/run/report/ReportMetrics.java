@@ -17,7 +17,7 @@ import dsim.network.DropReason;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.report.RunReport.World;
+import dsim.scenarios.run.report.Circumstances.World;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package dsim.scenarios.run.report;
 
+import dsim.check.Doubt;
 import dsim.check.Verdict;
 import dsim.document.Numbers;
 import dsim.document.Status;
@@ -36,7 +37,7 @@ record ReportVerdict(RunResult result, Optional<String> unreachable) {
                 EventLimit.isReached(result)
                         ? "the run has reached the limit of events"
                         : failed + " of " + Numbers.counted(all, "check") + " failed";
-            default -> vacuity();
+            default -> result.doubts().aboutWholeRun().map(Doubt::withAdvice).orElseGet(this::vacuity);
         });
     }
 

@@ -1,6 +1,5 @@
 package dsim.scenarios.run.report;
 
-import dsim.document.ShortForm;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -17,6 +16,7 @@ import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Numbers;
 import dsim.document.Section;
+import dsim.document.ShortForm;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.fault.FaultKind;
@@ -27,14 +27,10 @@ import dsim.scenarios.program.check.ProgramOverlay;
 import dsim.scenarios.run.EventLimit;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.Measured;
-import dsim.scenarios.run.RequestReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.text.RunText;
-import dsim.scenarios.run.trail.AllowedExceptions;
-import dsim.scenarios.run.trail.EarlyExits;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +66,8 @@ final class RunAnswer {
 
         this.showsQuestion = showsQuestion;
         this.isLive = isLive;
-        this.result = result; this.own = Answer.in(result.sections());
+        this.result = result;
+        this.own = Answer.in(result.sections());
         this.story = new RunStory(result);
         this.rows = new StoryRows(story, result.virtualNanos());
     }
@@ -205,7 +202,9 @@ final class RunAnswer {
             sentences.add("Requests of clients: " + Requests.summary(result::requests) + ".");
         }
         return Answer.in(List.of(
-                Answer.of().showing(rows.endingWith(showsQuestion ? "" : randomLoss())), given, new Answer(sentences.addAll(ofChecks).build(), evidence.build()),
+                Answer.of().showing(rows.endingWith(showsQuestion ? "" : randomLoss())),
+                given,
+                new Answer(sentences.addAll(ofChecks).build(), evidence.build()),
                 Emphasis.DETAIL.of(retransmissions().map(clause -> clause + ".").orElse(""))));
     }
 
@@ -245,11 +244,17 @@ final class RunAnswer {
     private ImmutableList<String> failures() {
         return result.verdicts().stream()
                 .filter(verdict -> result.outcome() == Status.FAIL ? !verdict.holds() : verdict.isVacuous())
-                .filter(verdict ->
-                        result.outcome() != Status.PASS || !verdict.advice().isEmpty())
+                .filter(verdict -> isDecidedByChecks() || !verdict.advice().isEmpty())
                 .limit(FAILURES_MAX)
                 .map(this::failure)
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    /// Whether the checks are the reason why the run has not passed.
+    private boolean isDecidedByChecks() {
+        return result.outcome() == Status.FAIL
+                || (result.outcome() != Status.PASS
+                        && result.doubts().aboutWholeRun().isEmpty());
     }
 
     private Facts metrics() {

@@ -1,20 +1,14 @@
 package dsim.scenarios.run.report;
 
-import java.util.function.Predicate;
-import dsim.scenarios.run.Warning;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import dsim.algorithm.LiveObserver;
-import dsim.algorithm.advice.AdvisingObserver;
-import dsim.algorithm.advice.AdvisingObserver.FoundNumber;
 import dsim.check.Doubt;
 import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Chart;
-import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
@@ -23,164 +17,94 @@ import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Presentation;
 import dsim.document.Section;
-import dsim.document.SpaceTime;
 import dsim.document.Status;
 import dsim.document.Timeline;
 import dsim.document.Value;
 import dsim.random.Seed;
 import dsim.scenarios.compile.Changes;
-import dsim.scenarios.compile.Edit;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.Warning;
+import dsim.scenarios.run.report.Circumstances.Extent;
+import dsim.scenarios.run.report.Circumstances.World;
 import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.yaml.TreePath;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Builds the report of one run, simulated or live: question, timeline, checks and metrics.
+/// Builds the report of one run, simulated, live or replayed: question, timeline, checks and metrics.
 public final class RunReport {
 
     private final RunResult result;
     private final Scenario scenario;
-    private World world = World.SIMULATED;
+    private final Circumstances circumstances;
+    private final World world;
+    private final CommandResult command;
+    private final Optional<String> unreachable;
+    private final ImmutableList<Fact> overrides;
+    private final Optional<RunCharts> charts;
 
-    private boolean areOverridesKnown = true;
-    private boolean hasSeedInTitle = true;
-    private Optional<String> unreachable = Optional.empty();
-    private Optional<Long> wallMillis = Optional.empty();
-    private ImmutableList<Fact> overrides = ImmutableList.of();
-    private Optional<List<Edit>> edits = Optional.empty();
-    private ImmutableList<Section> charts = ImmutableList.of();
-    private ImmutableList<Section> figures = ImmutableList.of();
-    private ImmutableList<Section> sections = ImmutableList.of();
-    private ImmutableList<FoundNumber> foundNumbers = ImmutableList.of();
-    private boolean hasEarlierResult;
-    private Optional<SpaceTime> diagram = Optional.empty();
-    private final List<Fact> facts = new ArrayList<>();
-    private final List<Warning> warnings;
-    private final List<Command> next = new ArrayList<>();
-
-    /// The kind of host on which a run took place.
-    public enum World {
-        SIMULATED("", "virtual"),
-        LIVE("LIVE ", "real"),
-        LIVE_REPLAY("LIVE REPLAY ", "recorded");
-
-        private final String mark;
-        private final String time;
-
-        World(String mark, String time) {
-            this.mark = mark;
-            this.time = time;
-        }
+    /// The report of an unchanged scenario in the simulator.
+    public RunReport(RunResult result) {
+        this(result, Circumstances.simulated().build());
     }
 
-    /// The report of a run in the simulator, unless [#in] names another place.
-    public RunReport(RunResult result) {
+    public RunReport(RunResult result, Circumstances circumstances) {
         this.result = result;
         this.scenario = result.scenario();
-        this.warnings = new ArrayList<>(result.limitations());
+        this.circumstances = circumstances;
+        this.world = circumstances.world();
+        this.command = circumstances.command();
+        this.unreachable = command.unreachable();
+        this.overrides = circumstances.overrides().orElse(ImmutableList.of());
+        this.charts = circumstances.charts().map(observed -> new RunCharts(result, observed.timeline()));
     }
 
-    /// Sets where the run took place.
-    public RunReport in(World place) {
-        world = place;
-        return this;
-    }
-
-    /// Leaves the seed out of the title.
-    public RunReport withoutSeedInTitle() {
-        hasSeedInTitle = false;
-        return this;
-    }
-
-    /// States that the remote peer was unreachable, and why. Such a run has not passed.
-    public RunReport unreachable(Optional<String> why) {
-        unreachable = why;
-        return this;
-    }
-
-    /// Adds the wall-clock duration of the run. Without it, equal runs give equal reports.
-    public RunReport wallMillis(long millis) {
-        wallMillis = Optional.of(millis);
-        return this;
-    }
-
-    /// Adds the values that override the scenario file, such as `30%` for `network.loss`.
-    public RunReport overrides(ImmutableList<Fact> values) {
-        overrides = values;
-        return this;
-    }
-
-    /// Adds the edits behind the overrides, so that the report shows them as the user has typed them.
-    public RunReport edits(List<Edit> all) {
-        edits = Optional.of(all);
-        return this;
-    }
-
-    /// States that the scenario may have been changed, so that its question does not head the report.
-    public RunReport unknownOverrides() {
-        areOverridesKnown = false;
-        return this;
-    }
-
-    /// Adds charts of what a timeline has observed.
-    public RunReport charts(RunTimeline timeline) {
-        return charts(timeline, UnaryOperator.identity());
-    }
-
-    /// Adds charts in which a function names the addresses of other programs.
-    public RunReport charts(RunTimeline timeline, UnaryOperator<String> names) {
-        RunCharts drawn = new RunCharts(result, timeline);
-        charts = drawn.sections();
-        figures = drawn.figures(names);
-        return this;
-    }
-
-    /// Adds the events that the player and the space-time diagram show, at the top of a page.
-    public RunReport diagram(Optional<SpaceTime> drawn) {
-        diagram = drawn;
-        return this;
-    }
-
-    /// Adds sections after the algorithms' sections.
-    public RunReport sections(ImmutableList<Section> more) {
-        sections = more;
-        return this;
-    }
-
-    /// Adds what the observer of a live command knows beside its sections.
-    public RunReport findingsOf(LiveObserver observer) {
-        if (observer instanceof AdvisingObserver adviser) {
-            foundNumbers = adviser.foundNumbers();
-            hasEarlierResult = adviser.hasEarlierResult();
-        }
-        return this;
-    }
-
-    /// Adds warnings about the scenario's files to the run's warnings.
-    public RunReport warnings(List<String> sentences) {
-        warnings.addAll(0, Warning.others(sentences));
-        return this;
-    }
-
-    /// Adds a fact to those at the end.
-    public RunReport fact(Fact fact) {
-        facts.add(fact);
-        return this;
-    }
-
-    public RunReport next(Command command) {
-        next.add(command);
-        return this;
+    /// The status in the report of a run, unless a command has a report of its own.
+    public static Status statusOf(RunResult result, Optional<String> unreachable) {
+        return new ReportVerdict(result, unreachable).status();
     }
 
     public Document document() {
+        Document body = command.report()
+                .map(own -> world == World.LIVE ? own : ReplayedCommand.report(own, ofRun()))
+                .orElseGet(this::ofRun);
+        boolean isTruncated = circumstances.extent() == Extent.BEGINNING;
+        String summary = Stream.concat(Stream.of(body.summary()), circumstances.caveats().stream())
+                .filter(clause -> !clause.isEmpty())
+                .collect(Collectors.joining("; "));
+        return new Document(
+                body.title(),
+                isTruncated ? Status.INCONCLUSIVE : result.doubts().qualified(body.status()),
+                isTruncated
+                        ? "no verdict, because the recording ends at " + RunText.time(result.virtualNanos())
+                        : summary,
+                withRemarks(body.sections()),
+                body.data(),
+                ImmutableList.copyOf(Iterables.concat(body.next(), circumstances.next())),
+                body.usageError(),
+                body.presentation());
+    }
+
+    /// If a command's own report has no answer, its short form still shows all its sections above the remarks.
+    private ImmutableList<Section> withRemarks(List<Section> body) {
+        List<Section> all = Lists.newArrayList(Iterables.concat(circumstances.opening(), body));
+        for (Section remark : circumstances.remarks()) {
+            if (remark instanceof Answer && all.stream().noneMatch(Answer.class::isInstance)) {
+                all.add(new Answer(ImmutableList.of(), ImmutableList.copyOf(all)));
+            }
+            all.add(remark);
+        }
+        return ImmutableList.copyOf(all);
+    }
+
+    private Document ofRun() {
         ReportVerdict verdict = new ReportVerdict(result, unreachable);
         ReportMetrics metrics = new ReportMetrics(result, world);
         return new Document(
@@ -188,29 +112,36 @@ public final class RunReport {
                 verdict.status(),
                 verdict.summary(),
                 sectionsInOrder(metrics),
-                Optional.of(metrics.data(foundNumbers)),
-                ImmutableList.copyOf(next),
+                Optional.of(metrics.data(command.numbers())),
+                ImmutableList.of(),
                 Optional.empty(),
                 presentation(metrics, verdict.status()));
     }
 
     private Presentation presentation(ReportMetrics metrics, Status status) {
+        ImmutableList<Section> figures = charts.map(drawn ->
+                        drawn.figures(circumstances.charts().orElseThrow().names()))
+                .orElse(ImmutableList.of());
         Presentation ofFigures =
-                Presentation.PLAIN.withMainFigures(Iterables.concat(result.sections(), sections, figures));
+                Presentation.PLAIN.withMainFigures(Iterables.concat(result.sections(), command.sections(), figures));
+        if (circumstances.extent() == Extent.NO_CHECK) {
+            ofFigures = ofFigures.withVerdictWord(Status.PASS, "done");
+        }
         Optional<Verdict> failed = FailureStory.firstFailure(result);
         if (status == Status.FAIL && failed.isPresent()) {
             ofFigures = ofFigures.withFailure(
                     new Failure(failed.get().name(), failed.get().atNanos()));
         }
         if (showsWarnings() && result.outcome() != Status.PASS) {
- ofFigures = ofFigures.withShortWarnings(warnings(warning -> !warning.isSymptom()));
- }
- boolean hasUselessAnswer = unreachable.isPresent() && metrics.hasReceived() && !hasEarlierResult;
+            ofFigures = ofFigures.withShortWarnings(warnings(warning -> !warning.isSymptom()));
+        }
+        boolean hasUselessAnswer = unreachable.isPresent() && metrics.hasReceived() && !command.hasEarlierResult();
         return hasUselessAnswer ? ofFigures.withAnsweringPartner() : ofFigures;
     }
 
     private ImmutableList<Section> sectionsInOrder(ReportMetrics metrics) {
-        ReportSections own = new ReportSections(result, sections, diagram);
+        ReportSections own = new ReportSections(result, command.sections(), circumstances.diagram());
+        ImmutableList<Section> drawn = charts.map(RunCharts::sections).orElse(ImmutableList.of());
         ReportChecks checks = new ReportChecks(result);
         ReportTimeline timeline = new ReportTimeline(result);
         return ImmutableList.<Section>builder()
@@ -218,12 +149,12 @@ public final class RunReport {
                 .add(header(), new Facts("overrides", "Overrides", overrides), checks.table())
                 .addAll(own.story())
                 .addAll(own.topology())
-                .addAll(Iterables.filter(charts, Timeline.class))
+                .addAll(Iterables.filter(drawn, Timeline.class))
                 .add(timeline.table(own.isPageOfFailure()), timeline.faults())
                 .addAll(own.details())
                 .add(metrics.facts(), checks.judged())
-                .addAll(Iterables.filter(charts, Chart.class))
-                .addAll(remarks())
+                .addAll(Iterables.filter(drawn, Chart.class))
+                .addAll(theoryAndWarnings())
                 .addAll(doubts())
                 .add(footer(metrics), Answer.in(List.of(answer(), chosenEnd())))
                 .build();
@@ -236,8 +167,7 @@ public final class RunReport {
         return all.isEmpty() ? List.of() : List.of(new Value.Fields(() -> ImmutableMap.of("doubts", all)).asSection());
     }
 
-    /// The theory and the warnings.
-    private List<Section> remarks() {
+    private List<Section> theoryAndWarnings() {
         List<Section> remarks = new ArrayList<>();
         if (world == World.SIMULATED) {
             remarks.add(new Paragraphs("theory", "Theory", result.theory()));
@@ -255,13 +185,20 @@ public final class RunReport {
     }
 
     private Section warnings(Predicate<Warning> isShown) {
-        return new Paragraphs(Paragraphs.WARNINGS, "Warnings", warnings.stream().filter(isShown).map(Warning::text).collect(ImmutableList.toImmutableList()));
+        return new Paragraphs(
+                Paragraphs.WARNINGS,
+                "Warnings",
+                Stream.concat(Warning.others(circumstances.warnings()).stream(), result.limitations().stream())
+                        .filter(isShown)
+                        .map(Warning::text)
+                        .collect(ImmutableList.toImmutableList()));
     }
 
     /// The sections that a command has added are its result, unless they contain an answer.
-    Answer answer() {
+    private Answer answer() {
+        ImmutableList<Section> sections = command.sections();
         if (unreachable.isPresent()) {
-            return hasEarlierResult ? Answer.in(sections) : Answer.of();
+            return command.hasEarlierResult() ? Answer.in(sections) : Answer.of();
         }
         boolean showsQuestion = !scenario.question().isEmpty()
                 && Changes.in(overrides).heading().isEmpty();
@@ -279,7 +216,8 @@ public final class RunReport {
 
     /// A check may fail at the end, or stay untested, only because the user has ended the run early.
     private Answer chosenEnd() {
-        boolean isCut = edits.flatMap(Changes.in(overrides)::until).isPresent();
+        boolean isCut =
+                circumstances.edits().flatMap(Changes.in(overrides)::until).isPresent();
         boolean isUntested =
                 result.outcome() == Status.VACUOUS && result.verdicts().stream().anyMatch(Verdict::isVacuous);
         boolean failsAtEnd =
@@ -324,13 +262,14 @@ public final class RunReport {
     private String title() {
         int nodes = scenario.groups().stream().mapToInt(group -> group.size()).sum();
         return world.mark + scenario.name()
-                + (hasSeedInTitle ? ", seed " + scenario.seed().text() : "") + ": " + Numbers.counted(nodes, "node")
+                + (circumstances.hasSeedInTitle() ? ", seed " + scenario.seed().text() : "") + ": "
+                + Numbers.counted(nodes, "node")
                 + ", " + RunText.time(result.virtualNanos()) + " of " + world.time + " time";
     }
 
     /// The question or the expected result. Only JSON contains a text that is known to be outdated.
     private Fact prose(String key, String label, String text) {
-        if (!areOverridesKnown) {
+        if (circumstances.overrides().isEmpty()) {
             return new Fact(key, label + ", as written", text);
         }
         return new Fact(key, Changes.in(overrides).outdates(key) ? "" : label, text);
@@ -344,7 +283,7 @@ public final class RunReport {
         header.add(new Fact("scenario", "", scenario.name()));
         header.add(new Fact("seed", "", seed(scenario.seed())));
         Changes changes = Changes.in(overrides);
-        edits.map(changes::heading).orElseGet(changes::heading).ifPresent(header::add);
+        circumstances.edits().map(changes::heading).orElseGet(changes::heading).ifPresent(header::add);
         if (!scenario.question().isEmpty()) {
             String label = world == World.SIMULATED ? "question" : "question if simulated";
             header.add(prose("question", label, scenario.question()));
@@ -366,10 +305,12 @@ public final class RunReport {
         footer.add(Facts.fact("events", result.events()));
         footer.add(new Fact(
                 world == World.SIMULATED ? "virtualNanos" : "realNanos", "", new Value.Time(result.virtualNanos())));
-        wallMillis.ifPresent(
-                millis -> footer.add(new Fact("wallMillis", "run time", new Value.Quantity(millis, 0, "ms"))));
+        circumstances
+                .wallMillis()
+                .ifPresent(
+                        millis -> footer.add(new Fact("wallMillis", "run time", new Value.Quantity(millis, 0, "ms"))));
         footer.add(Facts.fact("digest", result.digest()));
         unreachable.ifPresent(_ -> footer.add(new Fact("hasReceived", "", metrics.hasReceived())));
-        return Facts.topLevel(footer.addAll(facts).build());
+        return Facts.topLevel(footer.addAll(circumstances.facts()).build());
     }
 }

@@ -1,11 +1,9 @@
 package dsim.scenarios.run.report;
 
 import dsim.document.Answer;
-import dsim.document.Document;
 import dsim.document.Emphasis;
 import dsim.document.Status;
 import dsim.scenarios.compile.RemovedChecks;
-import dsim.scenarios.compile.Untested;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunResult;
@@ -17,13 +15,8 @@ public final class SkippedLimits {
 
     private SkippedLimits() {}
 
-    /// Adds to the report of a single run what it has not tested, and the values whose limits were set aside.
-    public static Document addTo(Document report, RunResult result, Untested untested) {
-        return untested.addTo(withValues(report, result, untested.setAside()));
-    }
-
-    /// A limit has the name of its metric.
-    private static Document withValues(Document report, RunResult result, RemovedChecks skipped) {
+    /// The values whose limits were set aside. A limit has the name of its metric.
+    public static Answer values(RunResult result, RemovedChecks skipped) {
         List<String> values = new ArrayList<>();
         boolean isOfInterest = false;
         for (String name : skipped.checks()) {
@@ -35,11 +28,10 @@ public final class SkippedLimits {
             }
         }
         if (values.isEmpty()) {
-            return report;
+            return Answer.of();
         }
         String sentence = "Measured, but not judged: " + String.join("; ", values) + ".";
-        return report.with(
-                isOfInterest && report.status() == Status.PASS ? Answer.of(sentence) : Emphasis.DETAIL.of(sentence));
+        return isOfInterest && result.outcome() == Status.PASS ? Answer.of(sentence) : Emphasis.DETAIL.of(sentence);
     }
 
     /// The answer of a lab states its own numbers. In a lab's further exercises, only the lab's metric answers the

@@ -7,7 +7,6 @@ import com.google.common.collect.Lists;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.random.Seed;
-import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunResult;

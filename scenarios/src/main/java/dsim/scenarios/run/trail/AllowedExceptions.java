@@ -1,25 +1,20 @@
 package dsim.scenarios.run.trail;
 
 import com.google.common.base.Ascii;
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.document.Answer;
-import dsim.document.Paragraphs;
-import dsim.document.Section;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramObservation.Raised;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Finds the exception to name if a run with `exceptions: allowed` does not pass. No check reports such an exception,
 /// but the thread that it has ended is often the cause.
 public final class AllowedExceptions implements StateSink {
-    
+
     private static final int EXCEPTION_MAX = 160;
 
     /// The errors of connections in Python and Java. Correct programs raise them too, whenever a peer is down.

@@ -5,9 +5,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
-import dsim.document.Answer;
-import dsim.document.Paragraphs;
-import dsim.document.Section;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramObservation;
@@ -27,7 +24,6 @@ import java.util.function.Function;
 /// Notices programs that could not get going: they exit at their start, or end because they do not find a file.
 public final class EarlyExits implements TraceSink {
 
-    
     private static final long START_NANOS = 100_000_000;
     private static final int LINE_MAX = 100;
     private static final ImmutableList<String> MISSING_FILE =
@@ -113,5 +109,4 @@ public final class EarlyExits implements TraceSink {
     private static String directory(String cwd) {
         return (cwd.isEmpty() ? "" : "'" + cwd + "' in ") + "the group's folder (by default, the scenario's folder)";
     }
-
 }

@@ -1,9 +1,11 @@
 package dsim.scenarios.show.diagram;
 
+import dsim.document.Command;
 import dsim.document.SpaceTime;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.SimulatedRun;
+import dsim.scenarios.run.report.Circumstances;
 import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.report.RunTimeline;
 import dsim.trace.TraceSink;
@@ -12,8 +14,8 @@ import java.util.Optional;
 
 /// A finished run with its space-time diagram.
 ///
-/// @param report the report with charts and the diagram
-public record DrawnRun(RunResult result, SpaceTime diagram, RunReport report) {
+/// @param timeline the observations behind its charts
+public record DrawnRun(RunResult result, SpaceTime diagram, RunTimeline timeline) {
 
     /// Runs a scenario in the simulator.
     public static DrawnRun of(Scenario scenario, TraceSink... listeners) {
@@ -22,7 +24,18 @@ public record DrawnRun(RunResult result, SpaceTime diagram, RunReport report) {
         SimulatedRun simulation = new SimulatedRun(scenario, timeline, recorder);
         List.of(listeners).forEach(simulation::listener);
         RunResult run = simulation.explain();
-        SpaceTime diagram = recorder.diagram(run);
-        return new DrawnRun(run, diagram, new RunReport(run).charts(timeline).diagram(Optional.of(diagram)));
+        return new DrawnRun(run, recorder.diagram(run), timeline);
+    }
+
+    /// The circumstances of a report with the charts and the diagram.
+    public Circumstances.Builder circumstances() {
+        return Circumstances.simulated().charts(timeline).diagram(Optional.of(diagram));
+    }
+
+    /// The report with the charts and the diagram, and with some commands to run next.
+    public RunReport report(Command... next) {
+        Circumstances.Builder all = circumstances();
+        List.of(next).forEach(all::next);
+        return new RunReport(result, all.build());
     }
 }

@@ -3,7 +3,6 @@ package dsim.scenarios.live.judge;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dsim.document.Document;
 import dsim.document.Status;
 import dsim.live.EndpointException;
 import dsim.scenarios.compile.ParseResult;
@@ -89,13 +88,11 @@ class DroppedPlanIT {
     void namesALeftOutCrashInTheVerdict() {
         ParseResult reading = LiveRuns.read(
                 "{stop: {at: 9s}, nodes: {p: {run: bully, count: 3}}, faults: [{at: 2s, crash: leader}]}");
-        Document report = Document.of("", Status.PASS, "passed", List.of());
+
         LivePlan plan = LivePlan.of(reading);
 
-        assertEquals(
-                "passed; the planned crash was left out",
-                plan.namingLeftOutFaults(report, reading.orThrow()).summary());
-        assertEquals(report, plan.asPlanned().namingLeftOutFaults(report, reading.orThrow()));
+        assertEquals(Optional.of("the planned crash was left out"), plan.leftOutFaults(reading.orThrow(), Status.PASS));
+        assertEquals(Optional.empty(), plan.asPlanned().leftOutFaults(reading.orThrow(), Status.PASS));
     }
 
     @Test

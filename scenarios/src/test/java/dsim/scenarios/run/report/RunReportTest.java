@@ -36,8 +36,8 @@ class RunReportTest {
     @BeforeEach
     void setUp() throws BrokenRecordException {
         RunResult result = ScenarioRun.of(Gremlins.scenario("test", SCENARIO));
-        json = (Map<?, ?>) JsonReader.read(
-                JsonPrinter.print(new RunReport(result).wallMillis(12).document()));
+        json = (Map<?, ?>) JsonReader.read(JsonPrinter.print(
+                new RunReport(result, Circumstances.simulated().wallMillis(12).build()).document()));
     }
 
     @Test

@@ -221,14 +221,17 @@ class StoryTest {
                 roles,
                 run.sections(),
                 run.theory(),
-                run.limitations(), run.doubts(),
+                run.limitations(),
+                run.doubts(),
                 run.thrown(),
                 run.ending(),
                 run.plannedFaults(),
                 run.finishedElection(),
                 run.duties(),
                 run.causes(),
-                run.trail(), run.story(), run.hints());
+                run.trail(),
+                run.story(),
+                run.hints());
 
         String sentences = new RunStory(live).gapsAndOverlaps(true).toString();
 

@@ -10,7 +10,6 @@ import dsim.document.Status;
 import dsim.fault.FaultReport;
 import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RoleChange;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;

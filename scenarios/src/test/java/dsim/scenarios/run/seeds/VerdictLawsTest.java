@@ -329,14 +329,17 @@ class VerdictLawsTest {
                 run.roles(),
                 run.sections(),
                 run.theory(),
-                run.limitations(), run.doubts(),
+                run.limitations(),
+                run.doubts(),
                 run.thrown(),
                 run.ending(),
                 run.plannedFaults(),
                 run.finishedElection(),
                 run.duties(),
                 run.causes(),
-                run.trail(), run.story(), run.hints());
+                run.trail(),
+                run.story(),
+                run.hints());
     }
 
     @ParameterizedTest

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.document.Paragraphs;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.request.Resolver;
@@ -14,7 +13,6 @@ import dsim.trace.TraceEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsim.document.Table;
 import dsim.scenarios.program.process.Transcripts;
-import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
