@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.Storage;
+import dsim.check.Basis.Period;
 import dsim.codec.Transport;
 import dsim.live.control.Contacts;
 import dsim.live.control.Conversation;
@@ -221,6 +222,11 @@ public final class VirtualProcess implements IoDriver, HostControl<Input.Planned
 
     @Override
     public ImmutableList<Conversation> conversations() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public ImmutableList<Period> stallsUntil(Duration end) {
         throw new UnsupportedOperationException();
     }
 }

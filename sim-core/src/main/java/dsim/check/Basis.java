@@ -11,4 +11,12 @@ public interface Basis {
         /// The run as a whole. Every check rests on it, and so does the verdict of a run without checks.
         WHOLE_RUN
     }
+
+    /// The timing of the events in a period of the run.
+    record Period(long fromNanos, long toNanos) implements Basis {
+
+        public boolean overlaps(Period other) {
+            return fromNanos < other.toNanos && other.fromNanos < toNanos;
+        }
+    }
 }

@@ -23,7 +23,9 @@ public record Doubt(Kind kind, ImmutableSet<Basis> about, Address node, String r
         /// dsim may have missed some evidence. A violation in the rest of the evidence still counts.
         MISSING,
         /// dsim may have misread the evidence, so not even a violation is certain.
-        MISLEADING
+        MISLEADING,
+        /// dsim itself has stood still in a [Basis.Period], so it may have made the nodes miss a deadline.
+        DELAY
     }
 
     /// An aggregate, a metric or a host that can notice doubts. A run asks each of its sinks that is a source.

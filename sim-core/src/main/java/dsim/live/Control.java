@@ -1,6 +1,7 @@
 package dsim.live;
 
 import com.google.common.collect.ImmutableList;
+import dsim.check.Basis.Period;
 import dsim.live.control.Contacts;
 import dsim.live.control.Conversation;
 import dsim.live.control.HostControl;
@@ -155,5 +156,10 @@ final class Control implements HostControl<Input.Planned> {
     @Override
     public Duration longestDelay() {
         return sockets.longestDelay();
+    }
+
+    @Override
+    public ImmutableList<Period> stallsUntil(Duration end) {
+        return sockets.stalls.until(end.toNanos());
     }
 }

@@ -77,6 +77,8 @@ final class Sockets implements IoDriver {
 
     private volatile long origin = System.nanoTime();
 
+    final Stalls stalls = new Stalls();
+
     /// The wall clock time at [#origin].
     private volatile Instant wallOrigin = Instant.now();
 
@@ -239,6 +241,8 @@ final class Sockets implements IoDriver {
     void begin() {
         origin = System.nanoTime();
         wallOrigin = Instant.now();
+        long pulse = Stalls.PULSE.toNanos();
+        Future<?> _ = loop.scheduleWithFixedDelay(() -> stalls.onPulse(nanos()), pulse, pulse, TimeUnit.NANOSECONDS);
     }
 
     /// Runs the task that starts the nodes without a delay, and waits for it.

@@ -38,7 +38,7 @@ public record GradedRun(
         GAVE_UP,
         /// A program of the student raised an exception that the scenario allows.
         RAISED,
-        /// A program of the teacher raised an exception or ended with an error.
+        /// A program of the teacher raised an exception, ended with an error, or had no port when it was needed.
         TEACHER,
         /// Only programs with a single thread were interrupted.
         ALONE

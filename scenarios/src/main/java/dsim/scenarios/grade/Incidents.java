@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
@@ -88,6 +89,15 @@ final class Incidents implements StepListener, StateSink {
     @Override
     public void onNewerSyntax(Address node) {
         needNewerVersion.add(node);
+    }
+
+    @Override
+    public void onUnfilledPort(Address node, String server) {
+        if (ofTeacher.contains(Group.address(server))) {
+            first.putIfAbsent(
+                    GradedRun.Note.TEACHER,
+                    server + " had no port when " + node.host() + " needed {port:" + server + "}");
+        }
     }
 
     @Override

@@ -26,6 +26,9 @@ public interface StepListener extends TraceSink {
     /// Called before a program reports a syntax error that a later version of its language would not find.
     default void onNewerSyntax(Address node) {}
 
+    /// Called when a node is given 0 for the port of a server, because that server has no port yet.
+    default void onUnfilledPort(Address node, String server) {}
+
     /// Called after the run, with the warnings about the rules of `watch` that have matched nothing.
     default void onIdleRules(List<String> warnings) {}
 }

@@ -31,6 +31,11 @@ public record Template(String text) {
         });
     }
 
+    /// Whether the text has a placeholder for the port of a node.
+    public boolean namesPort() {
+        return PLACEHOLDER.matcher(text).results().anyMatch(found -> found.group(2) != null);
+    }
+
     /// The same text in which each placeholder is one word.
     public String withoutBlanksInPlaceholders() {
         return PLACEHOLDER.matcher(text).replaceAll(found -> found.group().replace(" ", ""));

@@ -59,7 +59,7 @@ public final class LiveRunReplay {
     public Document report(
             ReplayedRecording replay, long wallMillis, Optional<SpaceTime> player, ProgressListener progress) {
         LiveRunReport report = LiveRunReport.of(replay, observer);
-        Circumstances.Builder all = report.circumstances(file.workspace().call(), progress)
+        Circumstances.Builder all = report.circumstances(file.workspace().call()::inSuggestionsOf, progress)
                 .wallMillis(wallMillis)
                 .diagram(player)
                 .remark(facts(replay))

@@ -1,6 +1,7 @@
 package dsim.live.control;
 
 import com.google.common.collect.ImmutableList;
+import dsim.check.Basis.Period;
 import java.time.Duration;
 
 /// Access to a live host between the steps of its nodes. While the host runs, call these methods only on its thread.
@@ -24,6 +25,9 @@ public interface HostControl<P> {
 
     /// The longest time by which the host has been late for a timer.
     Duration longestDelay();
+
+    /// The periods of at least a second in which the host stood still. Call this after the run.
+    ImmutableList<Period> stallsUntil(Duration end);
 
     Contacts contacts();
 

@@ -37,11 +37,11 @@ import dsim.scenarios.run.report.Circumstances.World;
 import dsim.scenarios.run.report.CommandResult;
 import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.text.RunText;
-import dsim.scenarios.workspace.Invocation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Describes the circumstances of a live run and of its replay, so that both give the same answer.
 public final class LiveRunReport {
@@ -114,10 +114,10 @@ public final class LiveRunReport {
 
     /// The circumstances of the run, to which a caller may add its own.
     ///
-    /// @param call the way in which the user starts dsim, for the commands that the report suggests
+    /// @param suggestions writes the commands in a command's own report as the user starts dsim
     /// @param progress is informed if the command's own report takes long
-    public Circumstances.Builder circumstances(Invocation call, ProgressListener progress) {
-        Optional<Document> own = ownReport(progress).map(call::inSuggestionsOf);
+    public Circumstances.Builder circumstances(UnaryOperator<Document> suggestions, ProgressListener progress) {
+        Optional<Document> own = ownReport(progress).map(suggestions);
         Circumstances.Builder all = Circumstances.in(world)
                 .covering(extent())
                 .command(CommandResult.of(

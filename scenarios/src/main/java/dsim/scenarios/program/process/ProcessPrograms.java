@@ -2,6 +2,7 @@ package dsim.scenarios.program.process;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithms.pickle.PythonText;
@@ -120,7 +121,9 @@ public final class ProcessPrograms implements Programs {
 
     @Override
     public List<Doubt> doubts() {
-        return edition().has(Behaviour.GAPS_IN_EVIDENCE) ? run.gaps().all() : List.of();
+        List<Doubt> gaps =
+                edition().has(Behaviour.GAPS_IN_EVIDENCE) ? run.gaps().all() : List.of();
+        return ImmutableList.copyOf(Iterables.concat(run.unfilledPorts().doubts(), gaps));
     }
 
     /// The earliest edition of the groups.

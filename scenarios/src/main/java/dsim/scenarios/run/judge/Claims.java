@@ -186,7 +186,9 @@ public final class Claims {
         return claims.stream()
                 .map(claim -> {
                     Verdict verdict = ending.verdict(claim, endNanos, calmNanos);
-                    return Checker.of(claim.spec()).isPresent() ? verdict : doubts.qualified(claim.spec(), verdict);
+                    return Checker.of(claim.spec()).isPresent()
+                            ? verdict
+                            : doubts.qualified(claim.spec(), claim.grace(), verdict);
                 })
                 .toList();
     }

@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithm.MetricDefinition;
 import dsim.check.Basis;
+import dsim.check.Basis.Period;
 import dsim.check.Doubt;
 import dsim.check.Measurement;
 import dsim.check.Verdict;
@@ -13,6 +14,7 @@ import dsim.document.Status;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.program.WatchRule;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +24,8 @@ import java.util.stream.IntStream;
 /// The doubts of a run. This class alone decides what follows from them, for every command:
 /// - A number that rests on a doubt has no value.
 /// - A pass that rests on a doubt is vacuous.
-/// - A failure stands, unless dsim may have misread what shows it. A program's own exit never excuses a failure.
+/// - A failure stands, unless dsim may have misread or delayed what shows it. A program's own exit never excuses
+///   a failure.
 public record Doubts(ImmutableList<Doubt> all) {
 
     public static final Doubts NONE = new Doubts(ImmutableList.of());
@@ -64,9 +67,36 @@ public record Doubts(ImmutableList<Doubt> all) {
     }
 
     public Verdict qualified(ExpectationSpec claim, Verdict verdict) {
+        return qualified(claim, Optional.empty(), verdict);
+    }
+
+    /// The verdict that remains of a check.
+    ///
+    /// @param grace the [grace][dsim.check.Condition#grace] of its condition
+    Verdict qualified(ExpectationSpec claim, Optional<Duration> grace, Verdict verdict) {
         return affecting(claim, verdict.holds())
+                .or(() -> missedDeadline(claim, grace, verdict).flatMap(this::delayIn))
                 .map(doubt -> vacuous(verdict, doubt))
                 .orElse(verdict);
+    }
+
+    /// The time that the nodes had to meet a failed check. Without a limit of its own, that is the whole run. Empty if
+    /// more time could not have helped.
+    private static Optional<Period> missedDeadline(ExpectationSpec claim, Optional<Duration> grace, Verdict verdict) {
+        if (verdict.holds() || (claim.isOfSafety() && grace.isEmpty())) {
+            return Optional.empty();
+        }
+        Optional<Duration> allowed =
+                claim.isOfSafety() ? grace : claim.timeAllowed().or(claim::finalWindow);
+        long fromNanos = allowed.map(time -> verdict.atNanos() - time.toNanos()).orElse(0L);
+        return Optional.of(new Period(fromNanos, verdict.atNanos()));
+    }
+
+    private Optional<Doubt> delayIn(Period period) {
+        return all.stream()
+                .filter(doubt -> doubt.kind() == Doubt.Kind.DELAY
+                        && Iterables.any(Iterables.filter(doubt.about(), Period.class), period::overlaps))
+                .findFirst();
     }
 
     /// Keeps a check from passing just because a program has given up. This concerns `never-prints`, upper limits,

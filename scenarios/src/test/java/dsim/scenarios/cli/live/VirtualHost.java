@@ -3,6 +3,7 @@ package dsim.scenarios.cli.live;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import dsim.check.Basis.Period;
 import dsim.live.control.Contacts;
 import dsim.live.control.Conversation;
 import dsim.live.control.HostControl;
@@ -75,6 +76,11 @@ final class VirtualHost implements HostControl<Object> {
     @Override
     public boolean isIdle() {
         return false;
+    }
+
+    @Override
+    public ImmutableList<Period> stallsUntil(Duration end) {
+        return ImmutableList.of();
     }
 
     @Override
