@@ -147,6 +147,8 @@ public enum Behaviour {
     /// Python's `multiprocessing` has the start methods `spawn` and `forkserver`, instead of always forking. A script
     /// loses its `__file__` when it ends, so a later child cannot import it.
     START_METHODS(9),
+    /// Without a rule or an argument that gives the ids of n programs, a printed 0 or n has to show where they begin.
+    PROVEN_FIRST_ID(9),
     ;
 
     private final int firstEdition;

@@ -89,11 +89,7 @@ public final class ElectionDescription {
                 .localResult(LeaderResult::new)
                 .appearances(_ -> new ElectionAppearances())
                 .reportOfAggregates("elections", run -> new ElectionTable(run, counted, others))
-                .metric(
-                        "election.messages",
-                        Unit.COUNT,
-                        "election messages by type; those to dead nodes separately",
-                        () -> new ElectionMessages(counted, others))
+                .metric(ElectionMessages.definition(_ -> new ElectionMessages(counted, others)))
                 .metric(LeaderlessPeriods.OF_RUN.metric(
                         "election.duration",
                         Unit.SECONDS,

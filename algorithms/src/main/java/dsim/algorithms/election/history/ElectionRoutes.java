@@ -23,6 +23,8 @@ final class ElectionRoutes {
     /// How often a node has asked a further peer although a peer answered, less the answers that were lost.
     private long furtherPeers;
 
+    private boolean mayHavePassedOver;
+
     void onElection(String from, String to) {
         routes.putEdge(from, to);
         boolean isOtherPeer = !to.equals(lastAsked.put(from, to));
@@ -42,11 +44,22 @@ final class ElectionRoutes {
 
     void onLostAnswer() {
         furtherPeers--;
+        mayHavePassedOver = true;
     }
 
-    /// After an announcement, a crash or a start, a ring may have a reason to choose another successor.
-    void onChange() {
+    /// After an announcement, a ring may have a reason to choose another successor.
+    void onAnnouncement() {
         answered.clear();
+    }
+
+    void onCrashOrStart() {
+        answered.clear();
+        mayHavePassedOver |= !lastAsked.isEmpty();
+    }
+
+    /// Whether a ring would have had a reason to pass over a peer that it had already asked.
+    boolean mayHavePassedOver() {
+        return mayHavePassedOver;
     }
 
     boolean goToSeveralPeers() {

@@ -1,28 +1,46 @@
 package dsim.algorithms.election.history;
 
-import com.google.common.base.Ascii;
 import com.google.common.collect.HashMultiset;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
+import dsim.algorithms.election.history.SentType.Direction;
+import dsim.check.Basis;
+import dsim.check.Doubt;
+import dsim.document.WordList;
 import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Finds the types of messages whose names [ElectionVerbs] does not know. Bully's answer to an ELECTION counts under
-/// any name. For the other types, this class says whether they leave the cost in doubt, and suggests how to count them.
+/// Finds the messages whose names do not tell [ElectionVerbs] their part in an election. Bully's answer to an ELECTION
+/// counts under any name, and a [poll][LeaderPolls] never counts. For the other unknown types, this class says whether
+/// they leave the cost in doubt, and suggests how to count them.
 public final class UncountedMessages implements TraceSink {
+
+    /// The evidence behind the cost of an election.
+    public enum Evidence implements Basis {
+        /// Which types of messages belong to an election.
+        TYPES
+    }
+
+    /// A message of an unknown type. Only the whole run shows whether it [counts][#answers].
+    ///
+    /// @param isReply whether an ELECTION is the only request that it can reply to
+    public record Unknown(String type, boolean isReply) {}
 
     /// The type that dsim gives to the rest of a message that it has split.
     public static final String CONTINUED = "Continued";
@@ -31,64 +49,36 @@ public final class UncountedMessages implements TraceSink {
             TraceEvent.Kind.SEND, TraceEvent.Kind.DROP, TraceEvent.Kind.START, TraceEvent.Kind.CRASH);
     private static final int NAMED_MAX = 16;
 
-    /// The names that suggest each kind. A whole name must match, because `WHO_IS_LEADER` announces nothing.
-    private static final ImmutableMap<String, String> LIKELY_NAMES = ImmutableMap.of(
-            ElectionCost.ELECTION,
-            "(START|BEGIN|CALL|INIT|INITIATE|NEW)?(LEADER|RING|BULLY|LCR)?ELECT(ION)?(REQUEST|START|TOKEN)?",
-            ElectionCost.OK,
-            "(ELECTION)?(OK|ANSWER|REPLY|RESPONSE|ALIVE)(ELECTION)?",
-            ElectionCost.COORDINATOR,
-            "(NEW|UPDATE|SET|IAM|IAMTHE|ANNOUNCE)?(LEADER|COORD|COORDINATOR)(ELECTED|ANNOUNCE|ANNOUNCEMENT|UPDATE)?"
-                    + "|ELECTION(RESULT|WON)|WINNER|IWON|VICTORY|ELECTED|ANNOUNCEMENT");
+    private final Map<String, SentType> types = new LinkedHashMap<>();
+    private final SentType poll = new SentType("", Optional.of("POLL"));
+    private final Map<Direction, SentType> unanswered = new HashMap<>();
+    private final Multiset<Direction> elections = HashMultiset.create();
 
-    private static final class Type {
-        private final String name;
-        private final Optional<String> kind;
+    /// The nodes that have sent or received an ELECTION or an announcement. Other nodes are servers, such as a
+    /// registry.
+    private final Set<Address> electors = new HashSet<>();
 
-        /// For each message, the type that its receiver had last sent to its sender.
-        private final Multiset<Type> repliesTo = HashMultiset.create();
+    /// The types that actors send beside the programs. They may take the steps that no program takes.
+    private final Set<String> typesOfActors = new HashSet<>();
 
-        private long count;
-
-        Type(String name) {
-            this.name = name;
-            this.kind = ElectionVerbs.kindOfType(name);
-        }
-
-        boolean is(String wanted) {
-            return kind.isPresent() && kind.get().equals(wanted);
-        }
-
-        boolean isNamedLike(String wanted) {
-            return Ascii.toUpperCase(name)
-                    .replaceAll("_|MESSAGE|MSG|^(HANDLE|SEND|RECEIVE)", "")
-                    .matches(LIKELY_NAMES.getOrDefault(wanted, ""));
-        }
-
-        /// Whether this type mostly replies to another type. An ALIVE may also answer probes, so it only has to reply
-        /// to most requests.
-        boolean answers(Type request) {
-            return 2L * repliesTo.count(request)
-                    > (isNamedLike(ElectionCost.OK) ? Math.min(count, request.count) : count);
-        }
-    }
-
-    private record Direction(Address from, Address to) {}
-
-    private final Map<String, Type> types = new LinkedHashMap<>();
-    private final Map<Direction, Type> unanswered = new HashMap<>();
     private final ElectionRoutes routes = new ElectionRoutes();
+    private final CalmTraffic calm = new CalmTraffic();
     private final Predicate<Object> isFollowed;
-    private boolean isUnknownReply;
+    private final LeaderPolls polls;
+    private Optional<Unknown> latest = Optional.empty();
+    private boolean isPoll;
 
-    /// Follows the messages of programs.
+    /// Follows the messages of programs whose leaders are unknown.
     public UncountedMessages() {
-        this(Payload.class::isInstance);
+        this(Payload.class::isInstance, (_, _) -> false);
     }
 
     /// Follows the messages that meet a condition.
-    public UncountedMessages(Predicate<Object> isFollowed) {
+    ///
+    /// @param follows whether the first node has said that the second node is its leader
+    public UncountedMessages(Predicate<Object> isFollowed, BiPredicate<Address, Address> follows) {
         this.isFollowed = isFollowed;
+        this.polls = new LeaderPolls(follows);
     }
 
     @Override
@@ -98,16 +88,32 @@ public final class UncountedMessages implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
-        isUnknownReply = false;
-        if (event.kind() == TraceEvent.Kind.START || event.kind() == TraceEvent.Kind.CRASH) {
-            routes.onChange();
-        } else if (event.kind() == TraceEvent.Kind.SEND && isFollowed.test(event.subject())) {
-            onSend(event, MessageTypes.nameOf(event.subject()));
-        } else if (event.kind() == TraceEvent.Kind.DROP && isFollowed.test(event.subject())) {
-            Type type = types.get(MessageTypes.nameOf(event.subject()));
-            if (type != null && type.kind.isEmpty() && answersElections(type)) {
-                routes.onLostAnswer();
+        latest = Optional.empty();
+        isPoll = false;
+        switch (event.kind()) {
+            case START -> {
+                routes.onCrashOrStart();
+                calm.onStart(event.timeNanos());
             }
+            case CRASH -> {
+                routes.onCrashOrStart();
+                calm.onCrash(event.timeNanos());
+            }
+            case SEND -> {
+                if (isFollowed.test(event.subject())) {
+                    onSend(event, MessageTypes.nameOf(event.subject()));
+                } else if (!types.isEmpty()) {
+                    typesOfActors.add(MessageTypes.nameOf(event.subject()));
+                }
+            }
+            case DROP -> {
+                SentType type =
+                        isFollowed.test(event.subject()) ? types.get(MessageTypes.nameOf(event.subject())) : null;
+                if (type != null && type.isUnknown() && answersAtOnce(type)) {
+                    routes.onLostAnswer();
+                }
+            }
+            default -> {}
         }
     }
 
@@ -115,152 +121,231 @@ public final class UncountedMessages implements TraceSink {
         if (name.equals(CONTINUED)) {
             return;
         }
-        Type type = types.computeIfAbsent(name, Type::new);
-        type.count++;
-        Type request = unanswered.remove(new Direction(send.peer(), send.node()));
-        unanswered.put(new Direction(send.node(), send.peer()), type);
-        if (request != null) {
-            type.repliesTo.add(request);
-            isUnknownReply = type.kind.isEmpty() && request.is(ElectionCost.ELECTION);
+        SentType type = types.computeIfAbsent(name, _ -> new SentType(name, ElectionVerbs.kindOfType(name)));
+        isPoll = type.is(ElectionCost.COORDINATOR) && polls.isPoll(send.node(), send.peer(), name);
+        Direction direction = new Direction(send.node(), send.peer());
+        SentType request = unanswered.remove(direction.reversed());
+        unanswered.put(direction, isPoll ? poll : type);
+        if (isPoll) {
+            return;
         }
-        if (isUnknownReply) {
-            routes.onAnswer(send.node().host(), send.peer().host());
-        } else if (type.is(ElectionCost.ELECTION)) {
-            routes.onElection(send.node().host(), send.peer().host());
-        } else if (type.is(ElectionCost.COORDINATOR)) {
-            routes.onChange();
+        boolean isReply = type.onSend(direction, request, elections.count(direction.reversed()));
+        if (type.isUnknown()) {
+            latest = Optional.of(new Unknown(name, isReply));
+            calm.onUnknown(name, send.timeNanos(), request != null && request.is(ElectionCost.COORDINATOR));
+            if (request != null && request.is(ElectionCost.ELECTION)) {
+                routes.onAnswer(send.node().host(), send.peer().host());
+            }
+        } else if (!type.is(ElectionCost.OK)) {
+            electors.add(send.node());
+            electors.add(send.peer());
+            if (type.is(ElectionCost.ELECTION)) {
+                elections.add(direction);
+                routes.onElection(send.node().host(), send.peer().host());
+            } else {
+                routes.onAnnouncement();
+                calm.onAnnouncement(send.timeNanos());
+            }
         }
     }
 
-    /// Whether the latest event has sent an unknown type in reply to an ELECTION. That message counts if its type turns
-    /// out to be among the [#countedAnswers].
-    public boolean isUnknownReply() {
-        return isUnknownReply;
+    /// Limits the [#doubt] to the messages from now on. What dsim has learned about the types remains.
+    public void forgetEarlierElections() {
+        types.values().forEach(type -> type.directions().clear());
+        calm.forgetEarlierElections();
+    }
+
+    /// The message that the latest event has sent, if its type is unknown.
+    public Optional<Unknown> latest() {
+        return latest;
+    }
+
+    /// Whether the latest event has sent a poll that is named like an announcement.
+    boolean isPoll() {
+        return isPoll;
+    }
+
+    /// Selects the messages that count as OK, by the evidence so far.
+    public Predicate<Unknown> answers() {
+        List<SentType> counted = countedAnswers();
+        return message -> counted.stream()
+                .anyMatch(type -> type.name().equals(message.type()) && (message.isReply() || type.isOnlyAnswer()));
     }
 
     /// Whether the programs have sent a type that starts an election.
     public boolean hasElection() {
-        return known(ElectionCost.ELECTION).isPresent();
+        return !elections.isEmpty();
     }
 
-    /// Whether the programs have sent an unknown type, but no known type for one of the steps of an election.
-    public boolean seemsIncomplete() {
-        return !missingKinds().isEmpty();
-    }
-
-    /// Whether no type starts an election, although an unknown type may do so.
-    public boolean lacksStart() {
-        return missingKinds().contains(ElectionCost.ELECTION);
-    }
-
-    /// Whether an unknown type probably belongs to the cost: its name suggests a missing step, or it is a doubtful
-    /// answer.
-    boolean isCostInDoubt() {
-        return missingKinds().stream()
-                .anyMatch(kind -> kind.equals(ElectionCost.OK)
-                        ? hasElection()
-                        : !guesses(kind).isEmpty());
+    /// Says why an unknown type may belong to the cost. Empty if the cost is whole, or if nothing suggests an election.
+    public Optional<Doubt> doubt() {
+        List<String> missing = missingKinds();
+        if (missing.isEmpty()
+                || (electors.isEmpty()
+                        && missing.stream().allMatch(kind -> guesses(kind).isEmpty()))) {
+            return Optional.empty();
+        }
+        String reason = switch (missing.getLast()) {
+            case ElectionCost.ELECTION -> "dsim has not recognized the message that starts an election";
+            case ElectionCost.COORDINATOR -> "dsim has not recognized the announcement of the leader";
+            default ->
+                "dsim cannot tell whether "
+                        + WordList.of(
+                                doubtfulAnswers().stream().map(SentType::name).toList())
+                        + " is Bully's answer, which counts, or a ring's acknowledgement, which does not";
+        };
+        return Optional.of(new Doubt(
+                Doubt.Kind.MISSING,
+                Evidence.TYPES,
+                reason,
+                "The unknown types are " + named(unknown()) + ". " + howToCount(missing)));
     }
 
     /// The unknown types that count as OK, because they answer an ELECTION that goes to several peers.
-    public List<String> countedAnswers() {
-        return routes.goToSeveralPeers() ? answers() : List.of();
+    private List<SentType> countedAnswers() {
+        List<SentType> answers = unknownAnswers();
+        boolean isBully = routes.goToSeveralPeers()
+                || (!routes.formCircle() && answers.stream().anyMatch(this::showsSeveralPeers));
+        return isBully ? answers : List.of();
+    }
+
+    /// A ring, too, gets replies from several peers if it has to pass over a peer. But each of them replies at once.
+    private boolean showsSeveralPeers(SentType answer) {
+        return answer.comesFromSeveralPeers() && (answer.hasLateReply() || !routes.mayHavePassedOver());
     }
 
     /// The unknown types that answer elections in a run that may be Bully, where they count, or a ring, where they do
     /// not.
-    public List<String> doubtfulAnswers() {
-        return routes.goToSeveralPeers() || routes.formCircle() ? List.of() : answers();
+    private List<SentType> doubtfulAnswers() {
+        return routes.formCircle() || !countedAnswers().isEmpty() ? List.of() : unknownAnswers();
     }
 
-    private List<String> answers() {
-        if (types.values().stream().anyMatch(type -> type.is(ElectionCost.OK) && answersElections(type))) {
-            return List.of();
+    /// The types that answer at once are the likely answers. Only if there are none, a later reply may be the answer.
+    private List<SentType> unknownAnswers() {
+        List<SentType> answers = mayBeAnswers().filter(this::answersAtOnce).toList();
+        if (answers.isEmpty()) {
+            answers = mayBeAnswers()
+                    .filter(type -> type.answersLater(elections.size()))
+                    .toList();
         }
-        return candidates(ElectionCost.OK).stream().map(type -> type.name).toList();
+        return answers.stream().allMatch(SentType::isUnknown) ? answers : List.of();
     }
 
-    /// Names the unknown types, with a line for the scenario that would count them. Empty if all types are known.
+    private Stream<SentType> mayBeAnswers() {
+        return types.values().stream()
+                .filter(type -> type.is(ElectionCost.OK) || (type.isUnknown() && !suggestsOtherStep(type)));
+    }
+
+    private static boolean suggestsOtherStep(SentType type) {
+        return type.isNamedLike(ElectionCost.ELECTION) || type.isNamedLike(ElectionCost.COORDINATOR);
+    }
+
+    /// If no name suggests the start of an election, any other type may be the start.
+    private boolean answersAtOnce(SentType type) {
+        boolean isStartUnknown =
+                !hasElection() && guesses(ElectionCost.ELECTION).isEmpty();
+        return !suggestsOtherStep(type)
+                && types.values().stream()
+                        .filter(request -> (isStartUnknown && !request.equals(type))
+                                || request.is(ElectionCost.ELECTION)
+                                || request.isNamedLike(ElectionCost.ELECTION))
+                        .anyMatch(type::answersAtOnce);
+    }
+
+    /// The steps of an election for which an unknown type may stand, in their order.
+    private List<String> missingKinds() {
+        boolean lacksStart = !isKnown(ElectionCost.ELECTION)
+                && suspects()
+                        .anyMatch(
+                                type -> type.isNamedLike(ElectionCost.ELECTION) || calm.mayStartElection(type.name()));
+        boolean lacksAnswer =
+                (hasElection() || lacksStart) && !doubtfulAnswers().isEmpty();
+        return Stream.of(ElectionCost.ELECTION, ElectionCost.OK, ElectionCost.COORDINATOR)
+                .filter(kind -> switch (kind) {
+                    case ElectionCost.ELECTION -> lacksStart;
+                    case ElectionCost.OK -> lacksAnswer;
+                    default -> lacksAnnouncement();
+                })
+                .toList();
+    }
+
+    /// The winner's announcement also goes to nodes that have asked the winner, so it can look like an answer.
+    private boolean lacksAnnouncement() {
+        List<SentType> answers = countedAnswers();
+        boolean isOnlyAnswer = answers.size() == 1 && answers.getFirst().isOnlyAnswer() && !isKnown(ElectionCost.OK);
+        return !isKnown(ElectionCost.COORDINATOR)
+                && suspects().anyMatch(type -> !isOnlyAnswer || !answers.contains(type));
+    }
+
+    private boolean isKnown(String kind) {
+        return types.values().stream().anyMatch(type -> type.is(kind) && type.count() > 0)
+                || typesOfActors.stream()
+                        .anyMatch(type -> ElectionVerbs.kindOfType(type).equals(Optional.of(kind)));
+    }
+
+    /// The unknown types that the electors have sent each other in the counted period.
+    private Stream<SentType> suspects() {
+        return unknown().stream()
+                .filter(type -> type.directions().stream()
+                        .anyMatch(each -> electors.isEmpty()
+                                || (electors.contains(each.from()) && electors.contains(each.to()))));
+    }
+
+    /// The unknown types, rarest first: heartbeats outnumber the messages of elections.
+    private List<SentType> unknown() {
+        return types.values().stream()
+                .filter(SentType::isUnknown)
+                .sorted(Comparator.comparingLong(SentType::count))
+                .toList();
+    }
+
+    /// The unknown types whose names suggest a kind.
+    private List<SentType> guesses(String kind) {
+        return (kind.equals(ElectionCost.OK) ? unknownAnswers() : unknown())
+                .stream().filter(type -> type.isNamedLike(kind)).toList();
+    }
+
+    /// Names the uncounted types, with a line for the scenario that would count them. Empty if all types count.
     public Optional<String> advice() {
-        List<Type> unknown = uncounted();
-        if (unknown.isEmpty()) {
+        List<SentType> answers = countedAnswers();
+        List<SentType> uncounted =
+                unknown().stream().filter(type -> !answers.contains(type)).toList();
+        if (uncounted.isEmpty()) {
             return Optional.empty();
         }
-        String named = unknown.stream()
-                .limit(NAMED_MAX)
-                .map(type -> type.count + " " + type.name)
-                .collect(Collectors.joining(", ", "", unknown.size() > NAMED_MAX ? " and others" : ""));
         List<String> missing = missingKinds();
+        return Optional.of("election.messages did not count " + named(uncounted)
+                + (missing.isEmpty()
+                        ? ", which is right for registrations, heartbeats and a ring's acknowledgements"
+                        : "")
+                + ". " + howToCount(missing));
+    }
+
+    private static String named(List<SentType> unknown) {
+        return unknown.stream()
+                .limit(NAMED_MAX)
+                .map(type -> type.count() + " " + type.name())
+                .collect(Collectors.joining(", ", "", unknown.size() > NAMED_MAX ? " and others" : ""));
+    }
+
+    private String howToCount(List<String> missing) {
         boolean isGuessed = !missing.isEmpty()
                 && missing.stream().noneMatch(kind -> guesses(kind).isEmpty());
         String patterns = missing.stream()
                 .map(kind -> kind + ": '" + pattern(guesses(kind)) + "'")
                 .collect(Collectors.joining(", "));
-        String spareKind = known(ElectionCost.OK).isEmpty() ? ElectionCost.OK : ElectionCost.ELECTION;
-        return Optional.of("election.messages did not count " + named
-                + (missing.isEmpty()
-                        ? ", which is right for registrations, heartbeats and a ring's acknowledgements"
-                        : "")
-                + (isGuessed
-                        ? ". Judging by the names, the group of nodes needs"
-                        : ". Does one of these types start an election (ELECTION), answer it (OK) or announce the leader (COORDINATOR)?"
+        String spareKind = isKnown(ElectionCost.OK) ? ElectionCost.ELECTION : ElectionCost.OK;
+        return (isGuessed
+                        ? "Judging by the names, the group of nodes needs"
+                        : "Does one of these types start an election (ELECTION), answer it (OK) or announce the leader (COORDINATOR)?"
                                 + " Then write that type in place of TYPE, and add the entries that apply to the group's")
-                + " message-type: {" + (missing.isEmpty() ? spareKind + ": '^TYPE$'" : patterns) + "}");
+                + " message-type: {" + (missing.isEmpty() ? spareKind + ": '^TYPE$'" : patterns) + "}";
     }
 
     /// A pattern for whole names, since a mere word may also occur in the content of a heartbeat.
-    private static String pattern(List<Type> guesses) {
+    private static String pattern(List<SentType> guesses) {
         return guesses.isEmpty()
                 ? "^TYPE$"
-                : guesses.stream().map(type -> "^" + type.name + "$").collect(Collectors.joining("|"));
-    }
-
-    /// The unknown types, rarest first: heartbeats outnumber the messages of elections.
-    private List<Type> unknown() {
-        return types.values().stream()
-                .filter(type -> type.kind.isEmpty())
-                .sorted(Comparator.comparingLong(type -> type.count))
-                .toList();
-    }
-
-    private List<Type> uncounted() {
-        List<String> answers = countedAnswers();
-        return unknown().stream().filter(type -> !answers.contains(type.name)).toList();
-    }
-
-    private Optional<Type> known(String kind) {
-        return types.values().stream().filter(type -> type.is(kind)).findFirst();
-    }
-
-    /// The kinds for which an uncounted type may stand.
-    private List<String> missingKinds() {
-        return LIKELY_NAMES.keySet().stream()
-                .filter(kind -> kind.equals(ElectionCost.OK)
-                        ? !doubtfulAnswers().isEmpty()
-                        : known(kind).isEmpty() && !uncounted().isEmpty())
-                .toList();
-    }
-
-    private List<Type> candidates(String kind) {
-        return unknown().stream()
-                .filter(type -> !kind.equals(ElectionCost.OK) || answersElections(type))
-                .toList();
-    }
-
-    /// If no name suggests the start of an election, any other type may be the start.
-    private boolean answersElections(Type type) {
-        boolean isStartUnknown =
-                !hasElection() && guesses(ElectionCost.ELECTION).isEmpty();
-        return !type.isNamedLike(ElectionCost.ELECTION)
-                && !type.isNamedLike(ElectionCost.COORDINATOR)
-                && types.values().stream()
-                        .filter(request -> (isStartUnknown && !request.equals(type))
-                                || ElectionVerbs.startsElection(request.name)
-                                || request.isNamedLike(ElectionCost.ELECTION))
-                        .anyMatch(type::answers);
-    }
-
-    private List<Type> guesses(String kind) {
-        return candidates(kind).stream().filter(type -> type.isNamedLike(kind)).toList();
+                : guesses.stream().map(type -> "^" + type.name() + "$").collect(Collectors.joining("|"));
     }
 }

@@ -9,6 +9,7 @@ import dsim.actor.ByteString;
 import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class UncountedMessagesTest {
@@ -17,6 +18,12 @@ class UncountedMessagesTest {
 
     private void send(String from, String to, String type) {
         on(TraceEvent.Kind.SEND, from, to, type);
+    }
+
+    private List<String> countedAnswers() {
+        return Stream.of("STOP", "REPLY")
+                .filter(type -> uncounted.answers().test(new UncountedMessages.Unknown(type, true)))
+                .toList();
     }
 
     private void on(TraceEvent.Kind kind, String from, String to, String type) {
@@ -29,7 +36,6 @@ class UncountedMessagesTest {
         send("p1", "p2", "type_1");
         send("p2", "p1", "type_2");
 
-        assertEquals(List.of("type_2"), uncounted.doubtfulAnswers());
         assertTrue(
                 uncounted.advice().orElseThrow().endsWith("{ELECTION: '^TYPE$', OK: '^TYPE$', COORDINATOR: '^TYPE$'}"));
     }
@@ -59,7 +65,7 @@ class UncountedMessagesTest {
 
         send("p2", "p1", "BEAT");
 
-        assertFalse(uncounted.seemsIncomplete());
+        assertFalse(uncounted.doubt().isPresent());
         assertTrue(uncounted.advice().orElseThrow().endsWith("{OK: '^TYPE$'}"));
     }
 
@@ -75,7 +81,7 @@ class UncountedMessagesTest {
         List.of("p2", "p3").forEach(peer -> send("p1", peer, "ELECTION"));
         List.of("p2", "p3").forEach(peer -> send(peer, "p1", "STOP"));
 
-        assertEquals(List.of("STOP"), uncounted.countedAnswers());
+        assertEquals(List.of("STOP"), countedAnswers());
         assertTrue(uncounted.advice().isEmpty());
     }
 
@@ -86,7 +92,7 @@ class UncountedMessagesTest {
             send(peer, "p1", "STOP");
         }
 
-        assertEquals(List.of("STOP"), uncounted.countedAnswers());
+        assertEquals(List.of("STOP"), countedAnswers());
     }
 
     @Test
@@ -96,22 +102,21 @@ class UncountedMessagesTest {
         send("p2", "p3", "ELECTION");
         send("p2", "p1", "ELECTION");
         send("p1", "p2", "REPLY");
+        send("p1", "p2", "COORDINATOR");
 
-        assertEquals(List.of(), uncounted.countedAnswers());
-        assertFalse(uncounted.isCostInDoubt());
+        assertEquals(List.of(), countedAnswers());
+        assertFalse(uncounted.doubt().isPresent());
     }
 
     @Test
     void marksOnlyTheUnknownReplyToAnElection() {
         send("p1", "p2", "BEAT");
-        assertTrue(uncounted.lacksStart());
         send("p2", "p1", "STOP");
-        assertFalse(uncounted.isUnknownReply());
+        assertFalse(uncounted.latest().orElseThrow().isReply());
 
         send("p1", "p2", "ELECTION");
-        assertFalse(uncounted.lacksStart());
         send("p2", "p1", "STOP");
-        assertTrue(uncounted.isUnknownReply());
+        assertTrue(uncounted.latest().orElseThrow().isReply());
     }
 
     @Test
@@ -122,7 +127,7 @@ class UncountedMessagesTest {
         send("p1", "p3", "ELECTION");
         send("p3", "p1", "REPLY");
 
-        assertEquals(List.of(), uncounted.countedAnswers());
+        assertEquals(List.of(), countedAnswers());
     }
 
     @Test
@@ -133,15 +138,46 @@ class UncountedMessagesTest {
         send("p1", "p3", "ELECTION");
         send("p3", "p1", "REPLY");
 
-        assertEquals(List.of(), uncounted.countedAnswers());
+        assertEquals(List.of(), countedAnswers());
     }
 
     @Test
     void doubtsTheAnswerBetweenOnlyTwoNodes() {
         send("p1", "p2", "ELECTION");
         send("p2", "p1", "STOP");
+        send("p2", "p1", "COORDINATOR");
 
-        assertEquals(List.of("STOP"), uncounted.doubtfulAnswers());
-        assertTrue(uncounted.isCostInDoubt());
+        assertEquals(List.of(), countedAnswers());
+        assertTrue(uncounted.doubt().orElseThrow().reason().contains("STOP"));
+    }
+
+    @Test
+    void takesAGetToTheAnnouncerForAPoll() {
+        send("p3", "p1", "COORDINATOR");
+
+        send("p1", "p3", "GET_COORDINATOR");
+        assertTrue(uncounted.isPoll());
+        send("p1", "p2", "GET_COORDINATOR");
+        assertFalse(uncounted.isPoll());
+    }
+
+    @Test
+    void takesTheLastHopOfARingOverHttpForNoPoll() {
+        LeaderPolls polls = new LeaderPolls((_, leader) -> leader.host().equals("p3"));
+
+        assertFalse(polls.isPoll(Address.of("p3", 1), Address.of("p1", 1), "GET_coordinator"));
+        assertFalse(polls.isPoll(Address.of("p1", 1), Address.of("p2", 1), "GET_coordinator"));
+        assertFalse(polls.isPoll(Address.of("p2", 1), Address.of("p3", 1), "GET_coordinator"));
+    }
+
+    @Test
+    void takesNoRegistrationForTheStartOfAnElection() {
+        send("p2", "registry", "JOIN");
+        send("p2", "p1", "COORDINATOR");
+        assertFalse(uncounted.doubt().isPresent());
+
+        send("p1", "p2", "VOTE");
+
+        assertTrue(uncounted.doubt().isPresent());
     }
 }

@@ -33,16 +33,19 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         if (rows.stream().allMatch(row -> row.finished().isEmpty())) {
             sections.add(answer.leadingWith(1), costs());
-        } else if (rows.stream().allMatch(row -> total(row).isEmpty())) {
+        } else if (rows.stream().allMatch(row -> row.messages().isEmpty())) {
             sections.add(answer.showing(byType()).leadingWith(1), costs(), byType());
         } else {
             sections.add(answer.showing(byType()).leadingWith(1), chart(), costs(), byType());
         }
         sections.add(Facts.topLevel(new Facts.Fact("afterCrash", "", experiment.crashesLeader())), sizes());
+        long inDoubt = rows.stream().filter(row -> row.doubt().isPresent()).count();
         return new Document(
                         "Cost of the election in " + name,
-                        Status.NONE,
-                        "",
+                        inDoubt == 0 ? Status.NONE : Status.VACUOUS,
+                        inDoubt == 0
+                                ? ""
+                                : "the cost is in doubt in " + inDoubt + " of " + Numbers.counted(rows.size(), "row"),
                         sections.build(),
                         Optional.of(runs()),
                         ImmutableList.of())
@@ -76,11 +79,11 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                         "",
                         "finished",
                         row -> row.finished().size() + "/" + row.trials().size())
-                .numbers("", "messages", row -> messages(total(row).map(Summary::median)))
+                .numbers("", "messages", row -> messages(row.messages().map(Summary::median)))
                 .numbers(
                         "",
                         "range",
-                        row -> total(row)
+                        row -> row.messages()
                                 .map(all -> Numbers.grouped(all.min(), 0) + "–" + Numbers.grouped(all.max(), 0)))
                 .numbers("", "time", row -> row.seconds().map(Numbers::seconds));
         if (wording().isComparable()) {
@@ -104,13 +107,8 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         return table.build();
     }
 
-    /// The cost of a row's elections; empty if a part of it is in doubt.
-    private Optional<Summary> total(CostRow row) {
-        return wording().hasTotals() ? row.messages() : Optional.empty();
-    }
-
     private Value ofAllTypes(CostRow row) {
-        return total(row).isEmpty() ? Value.NONE : messages(row.median(ElectionCount::messagesOfAllTypes));
+        return row.messages().isEmpty() ? Value.NONE : messages(row.median(ElectionCount::messagesOfAllTypes));
     }
 
     private static Value medianOf(String type, CostRow row) {
@@ -134,9 +132,9 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                 .numbers("runs", "", row -> row.trials().size())
                 .numbers("agreed", "", CostRow::agreedRuns)
                 .numbers("finished", "", row -> row.finished().size())
-                .numbers("messages", "", row -> messages(total(row).map(Summary::median)))
-                .numbers("messagesMin", "", row -> messages(total(row).map(Summary::min)))
-                .numbers("messagesMax", "", row -> messages(total(row).map(Summary::max)))
+                .numbers("messages", "", row -> messages(row.messages().map(Summary::median)))
+                .numbers("messagesMin", "", row -> messages(row.messages().map(Summary::min)))
+                .numbers("messagesMax", "", row -> messages(row.messages().map(Summary::max)))
                 .numbers("messagesOfAllTypes", "", this::ofAllTypes)
                 .numbers("seconds", "", row -> row.seconds().map(seconds -> Value.of(seconds, 3)))
                 .numbers("bully", "", CostRow::bully)
@@ -146,7 +144,6 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
     }
 
     private Table runs() {
-        boolean hasTotals = wording().hasTotals();
         Table.Columns<Trial> table = Table.of("runs", "Runs", wording().trials())
                 .numbers("live", "live", trial -> trial.setup().size())
                 .numbers("loss", "loss", trial -> loss(trial.setup()))
@@ -161,8 +158,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                         "messages",
                         "messages",
                         trial -> trial.count()
-                                .filter(count ->
-                                        hasTotals && count.doubtfulAnswers().isEmpty())
+                                .filter(count -> count.withholding().isEmpty())
                                 .map(ElectionCount::messages));
         types().forEach(type -> table.numbers(
                 "messages." + type,
@@ -183,7 +179,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         rows.forEach(row -> names.add(label(row)));
         for (Collection<CostRow> sameLoss : byLoss) {
             List<CostRow> finished =
-                    sameLoss.stream().filter(row -> total(row).isPresent()).toList();
+                    sameLoss.stream().filter(row -> row.messages().isPresent()).toList();
             if (!finished.isEmpty()) {
                 chart.with(
                         measured(finished).withColour(Palette.ELECTIONS.numberOf(label(finished.getFirst()), names)));
@@ -206,7 +202,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
 
     private Series measured(List<CostRow> finished) {
         List<Summary> messages =
-                finished.stream().flatMap(row -> total(row).stream()).toList();
+                finished.stream().flatMap(row -> row.messages().stream()).toList();
         return Series.estimates(
                 label(finished.getFirst()),
                 values(finished, CostRow::size),

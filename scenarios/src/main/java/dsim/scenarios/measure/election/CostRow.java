@@ -1,5 +1,6 @@
 package dsim.scenarios.measure.election;
 
+import dsim.check.Doubt;
 import dsim.reports.stats.Summary;
 import java.util.List;
 import java.util.Optional;
@@ -46,16 +47,14 @@ record CostRow(Trial.Setup setup, List<Trial> trials) {
                 .toList();
     }
 
-    /// The types that answer an ELECTION, if dsim cannot tell whether they count.
-    List<String> doubtfulAnswers() {
-        return finished().stream()
-                .flatMap(count -> count.doubtfulAnswers().stream())
-                .distinct()
-                .toList();
+    /// The first doubt about a run. The other runs alone would give a biased median.
+    Optional<Doubt> doubt() {
+        return trials.stream().flatMap(trial -> trial.doubt().stream()).findFirst();
     }
 
+    /// The cost of the elections; empty if no election has finished, or if a cost is in doubt.
     Optional<Summary> messages() {
-        return doubtfulAnswers().isEmpty() ? summary(ElectionCount::messages) : Optional.empty();
+        return doubt().isEmpty() ? summary(ElectionCount::messages) : Optional.empty();
     }
 
     Optional<Double> median(ToDoubleFunction<ElectionCount> number) {

@@ -138,9 +138,18 @@ public final class CostStudy {
         CountedRun run = CountedRun.of(scenario, experiment.crashesLeader(), simulator);
         ElectionCount count = run.count();
         Optional<String> abort = run.abort();
-        boolean hasMissedLeader = abort.isEmpty() && experiment.crashesLeader() && !count.hasLeaderCrashed();
+        boolean hasMissedLeader = abort.isEmpty()
+                && run.doubtAboutLeader().isEmpty()
+                && experiment.crashesLeader()
+                && !count.hasLeaderCrashed();
         return new Trial(
-                planned.setup(), planned.seed(), count, hasMissedLeader, abort, Trial.failureOf(run.asWritten()));
+                planned.setup(),
+                planned.seed(),
+                count,
+                hasMissedLeader,
+                abort,
+                Trial.failureOf(run.asWritten()),
+                run.doubtAboutLeader());
     }
 
     /// The command for the smallest run that went wrong, or else for a run of the largest size.

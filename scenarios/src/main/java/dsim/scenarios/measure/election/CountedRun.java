@@ -5,14 +5,15 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.actor.Address;
+import dsim.check.Doubt;
 import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.check.FirstId;
 import dsim.scenarios.run.RunResult;
-import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,16 +25,20 @@ import java.util.Optional;
 /// @param asWritten the result of the unchanged scenario
 /// @param abort the exception or limit that has cut the count short
 /// @param hasRecognizedMessage whether the nodes have sent any election message, even outside the counted period
-record CountedRun(RunResult asWritten, ElectionCount count, Optional<String> abort, boolean hasRecognizedMessage) {
+/// @param adviceOnTypes names the types of messages that were not recognized
+record CountedRun(
+        RunResult asWritten,
+        ElectionCount count,
+        Optional<String> abort,
+        boolean hasRecognizedMessage,
+        Optional<String> adviceOnTypes) {
 
     /// Runs a scenario.
     ///
     /// @param awaitsCrash false to count the whole run even if a leader crashes
-    /// @param listeners receive the events of the unchanged scenario
-    static CountedRun of(
-            Scenario scenario, boolean awaitsCrash, CostStudy.Simulator simulator, TraceSink... listeners) {
+    static CountedRun of(Scenario scenario, boolean awaitsCrash, CostStudy.Simulator simulator) {
         ElectionCounter counter = new ElectionCounter(scenario, awaitsCrash, Optional.empty());
-        RunResult run = simulator.run(scenario, Iterables.concat(counter.sinks(), List.of(listeners)));
+        RunResult run = simulator.run(scenario, counter.sinks());
         CountedRun first = of(run, run, counter);
         if (first.count.isFinished() || first.abort.isPresent() || (awaitsCrash && !first.count.hasLeaderCrashed())) {
             return first;
@@ -55,13 +60,19 @@ record CountedRun(RunResult asWritten, ElectionCount count, Optional<String> abo
                 run,
                 awaitsCrash ? whole.count : withoutCrash(first.count, whole.count),
                 whole.abort,
-                first.hasRecognizedMessage || whole.hasRecognizedMessage);
+                first.hasRecognizedMessage || whole.hasRecognizedMessage,
+                whole.adviceOnTypes);
     }
 
     private static CountedRun of(RunResult asWritten, RunResult counted, ElectionCounter counter) {
         ElectionCount count = counter.result(counted.virtualNanos());
         Optional<String> abort = counter.hasEnded() ? Optional.empty() : Trial.abortOf(counted);
-        return new CountedRun(asWritten, count, abort, counter.hasRecognizedMessage());
+        return new CountedRun(asWritten, count, abort, counter.hasRecognizedMessage(), counter.adviceOnTypes());
+    }
+
+    /// Why dsim cannot tell which node leads.
+    Optional<Doubt> doubtAboutLeader() {
+        return asWritten.doubts().withholding(List.of(FirstId.Evidence.IDS));
     }
 
     /// The count of the written run stands, unless the election has needed the longer run to finish.

@@ -3,6 +3,7 @@ package dsim.scenarios.measure.election;
 import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.election.history.ElectionMessages;
 import dsim.algorithms.election.history.ElectionVerbs;
 import dsim.algorithms.election.history.UncountedMessages;
 import dsim.check.Metric;
@@ -34,27 +35,36 @@ enum CountingRule {
         return types.stream().anyMatch(ElectionVerbs::startsElection) ? NAMES : ALL_BUT_ROUTINE;
     }
 
-    /// Creates the filter of one run. It must be asked once about each sent message, after the aggregates have received
-    /// the event.
-    Predicate<TraceEvent> filter(Electors electors, SharedAggregates shared) {
+    /// The state of a rule in one run. It is complete for an event once the aggregates have received that event.
+    ///
+    /// @param isOfElection must be asked once about each sent message
+    /// @param uncounted finds the answers with unusual names, and the doubt about the cost
+    record Judge(Predicate<TraceEvent> isOfElection, UncountedMessages uncounted) {}
+
+    /// Applies this rule to a run that has not started.
+    Judge in(Electors electors, SharedAggregates shared) {
         return switch (this) {
-            case METRIC ->
-                new RaisesMetric(shared.of(
-                        new Aggregate<>(electors.metric().orElseThrow().metric())));
-            case VOTES -> send -> MessageTypes.nameOf(send.subject()).contains("Vote");
-            case NAMES -> new ElectionVerbs()::counts;
-            case ALL_BUT_ROUTINE -> send -> !isRoutine(send.subject());
+            case METRIC -> {
+                Metric metric = shared.of(
+                        new Aggregate<>(electors.metric().orElseThrow().metric()));
+                yield new Judge(
+                        new RaisesMetric(metric),
+                        metric instanceof ElectionMessages own ? own.uncounted() : new UncountedMessages());
+            }
+            case VOTES ->
+                new Judge(send -> MessageTypes.nameOf(send.subject()).contains("Vote"), new UncountedMessages());
+            case NAMES ->
+                new Judge(
+                        new ElectionVerbs()::counts,
+                        shared.of(new Aggregate<>(
+                                () -> new UncountedMessages(message -> !isRoutine(message), (_, _) -> false))));
+            case ALL_BUT_ROUTINE -> new Judge(send -> !isRoutine(send.subject()), new UncountedMessages());
         };
     }
 
     /// Whether an uncounted message may still belong to the election, because only its name has excluded it.
     boolean excludesByName(TraceEvent send) {
         return this == NAMES && !isRoutine(send.subject());
-    }
-
-    /// Creates the listener of one run that finds answers with unusual names.
-    UncountedMessages uncounted() {
-        return this == NAMES ? new UncountedMessages(message -> !isRoutine(message)) : new UncountedMessages();
     }
 
     private static boolean isRoutine(Object message) {

@@ -1,7 +1,7 @@
 package dsim.scenarios.measure.election;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
+import dsim.check.Doubt;
 import java.util.Optional;
 
 /// The election of one run.
@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param counted the messages of the election, by type
 /// @param others the other messages of the same period, by type
 /// @param excludedByName the other messages that only their names exclude, up to the last counted message
-/// @param doubtfulAnswers the other types that answer an ELECTION, if dsim cannot tell whether they count
+/// @param doubt why the counted messages may not be the whole cost
 /// @param starter the node that has started the election, if there was only one
 /// @param secondsToAgree the time until the first agreement, since the leader's crash, or else since the first election
 ///     message or the start of the last node, whichever came later; empty if the nodes never agreed
@@ -25,7 +25,7 @@ record ElectionCount(
         ImmutableMultiset<String> counted,
         ImmutableMultiset<String> others,
         ImmutableMultiset<String> excludedByName,
-        ImmutableList<String> doubtfulAnswers,
+        Optional<Doubt> doubt,
         Optional<String> starter,
         Optional<Double> secondsToAgree,
         Optional<String> objection,
@@ -52,13 +52,18 @@ record ElectionCount(
                 counted,
                 others,
                 excludedByName,
-                doubtfulAnswers,
+                doubt,
                 starter,
                 secondsToAgree,
                 objection,
                 other,
                 hasSeveralElections,
                 isOnRing);
+    }
+
+    /// The doubt that takes the place of the cost. The doubtful types of an actor give a second count instead.
+    Optional<Doubt> withholding() {
+        return doubt.filter(_ -> excludedByName.isEmpty());
     }
 
     boolean isFinished() {

@@ -25,7 +25,6 @@ import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -70,8 +69,8 @@ final class ElectionCounter {
     private final Multiset<String> others = LinkedHashMultiset.create();
     private final Multiset<String> excludedByName = LinkedHashMultiset.create();
 
-    /// The other messages that reply to an ELECTION. They count if their type turns out to be its answer.
-    private final Multiset<String> replies = LinkedHashMultiset.create();
+    /// The other messages whose types are unknown. They count if they turn out to answer an ELECTION.
+    private final Multiset<UncountedMessages.Unknown> unknown = LinkedHashMultiset.create();
 
     /// These messages join [#excludedByName] only if another counted message follows.
     private final Multiset<String> excludedSinceLastCounted = LinkedHashMultiset.create();
@@ -125,8 +124,9 @@ final class ElectionCounter {
         this.agreed =
                 electors.agreement().map(check -> condition(check, scenario)).orElseGet(this::oneLeader);
         this.rule = CountingRule.of(electors);
-        this.uncounted = rule.uncounted();
-        this.isOfElection = rule.filter(electors, shared);
+        CountingRule.Judge judge = rule.in(electors, shared);
+        this.uncounted = judge.uncounted();
+        this.isOfElection = judge.isOfElection();
     }
 
     private <C extends Record> Condition condition(Check<C> check, Scenario scenario) {
@@ -223,7 +223,8 @@ final class ElectionCounter {
             begin();
             counted.clear();
             others.clear();
-            replies.clear();
+            unknown.clear();
+            uncounted.forgetEarlierElections();
             excludedByName.clear();
             excludedSinceLastCounted.clear();
             traffic.forgetRoutes();
@@ -241,7 +242,6 @@ final class ElectionCounter {
     }
 
     private void afterEvent(TraceEvent event) {
-        uncounted.on(event);
         if (event.kind() == Kind.SEND) {
             boolean counts = isOfElection.test(event);
             if (counts) {
@@ -250,9 +250,7 @@ final class ElectionCounter {
             if (!copies.isFurtherCopy(event)) {
                 String type = MessageTypes.nameOf(event.subject());
                 (counts ? counted : others).add(type);
-                if (uncounted.isUnknownReply()) {
-                    replies.add(type);
-                }
+                uncounted.latest().ifPresent(unknown::add);
                 if (!counts && rule.excludesByName(event) && nodes.contains(event.node())) {
                     excludedSinceLastCounted.add(type);
                 }
@@ -342,6 +340,11 @@ final class ElectionCounter {
         return hasRecognizedMessage;
     }
 
+    /// Names the types that the count has left out, and says how to count them.
+    Optional<String> adviceOnTypes() {
+        return uncounted.advice();
+    }
+
     /// Whether the count has ended before the run.
     boolean hasEnded() {
         return ended.isPresent();
@@ -371,21 +374,21 @@ final class ElectionCounter {
     }
 
     private ElectionCount count(Completion ending) {
-        List<String> answerTypes = uncounted.countedAnswers();
-        Multiset<String> answers = Multisets.filter(replies, answerTypes::contains);
-        boolean isOnRing = traffic.formsRing(live);
+        Multiset<String> answers = LinkedHashMultiset.create();
+        Multisets.filter(unknown, uncounted.answers()::test)
+                .forEachEntry((message, times) -> answers.add(message.type(), times));
         return new ElectionCount(
                 leadersAtCrash,
                 participants,
                 ImmutableMultiset.copyOf(Multisets.sum(counted, answers)),
                 ImmutableMultiset.copyOf(Multisets.difference(others, answers)),
                 ImmutableMultiset.copyOf(Multisets.difference(excludedByName, answers)),
-                ImmutableList.copyOf(isOnRing ? List.of() : uncounted.doubtfulAnswers()),
+                uncounted.doubt(),
                 traffic.onlyStarter(),
                 secondsToAgree,
                 isAgreed() ? Optional.empty() : Optional.of(objection()),
                 ending,
                 hasSeveralElections && crashedLeaders.isEmpty(),
-                isOnRing);
+                traffic.formsRing(live));
     }
 }

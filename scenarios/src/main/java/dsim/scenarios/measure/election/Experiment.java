@@ -2,7 +2,6 @@ package dsim.scenarios.measure.election;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
-import dsim.algorithms.election.history.UncountedMessages;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.scenarios.model.Group;
@@ -15,14 +14,7 @@ import java.time.Duration;
 ///
 /// @param crashesLeader whether the study counts the election after the leader's crash, and not the whole run
 /// @param live the number of live nodes in that election
-/// @param uncounted the types of the programs' messages in that run
-record Experiment(
-        Scenario scenario,
-        Electors electors,
-        boolean crashesLeader,
-        int live,
-        boolean isOnRing,
-        UncountedMessages uncounted) {
+record Experiment(Scenario scenario, Electors electors, boolean crashesLeader, int live, boolean isOnRing) {
 
     /// Runs a scenario once.
     ///
@@ -30,31 +22,27 @@ record Experiment(
     static Experiment of(Scenario scenario, CostStudy.Simulator simulator) {
         Electors electors = Electors.of(scenario);
         if (electors.groups().isEmpty()) {
-            throw noLeader(scenario, "dsim cannot tell which node leads");
+            throw lacksRole(scenario);
         } else if (scenario.chaos().isPresent()) {
             throw new UsageException(
                     "random faults would give each seed another experiment. Remove them with --set chaos=");
         }
-        UncountedMessages uncounted = CountingRule.of(electors).uncounted();
-        CountedRun counted = CountedRun.of(scenario, /* awaitsCrash= */ true, simulator, uncounted);
+        CountedRun counted = CountedRun.of(scenario, /* awaitsCrash= */ true, simulator);
         RunResult run = counted.asWritten();
-        if (run.roles().stream()
+        if (counted.doubtAboutLeader().isEmpty()
+                && run.roles().stream()
                         .noneMatch(change -> change.role().equals(Electors.ROLE)
                                 && !change.holders().isEmpty())
                 && !endsTooEarly(scenario, counted.count(), simulator)) {
-            throw noLeader(
-                    scenario,
-                    "no node ever led"
-                            + Trial.failureOf(run).map(why -> " (" + why + ")").orElse(""));
+            throw neverLed(run);
         } else if (!counted.hasRecognizedMessage()) {
-            throw noMessages(electors, counted.count(), uncounted);
+            throw noMessages(electors, counted);
         }
         ElectionCount count = counted.count();
         // A crash of the role is meant to hit one node, even if it has hit none or several in this run.
         boolean isAimed = aimsAtLeader(scenario);
         int live = isAimed ? count.live() + count.leadersAtCrash() - 1 : count.live();
-        return new Experiment(
-                scenario, electors, isAimed || count.hasLeaderCrashed(), live, count.isOnRing(), uncounted);
+        return new Experiment(scenario, electors, isAimed || count.hasLeaderCrashed(), live, count.isOnRing());
     }
 
     /// Whether the nodes agree only after the scenario's end.
@@ -73,7 +61,18 @@ record Experiment(
                 .anyMatch(crash -> crash.targets().contains(new Target.Holders(Electors.ROLE)));
     }
 
-    private static UsageException noLeader(Scenario scenario, String problem) {
+    private static UsageException neverLed(RunResult run) {
+        return new UsageException("no node ever led"
+                + Trial.failureOf(run).map(why -> " (" + why + ")").orElse("")
+                + ", so there is no election to count. "
+                + (run.scenario().hasPrograms()
+                        ? "Either the programs never elect, or the group's 'watch:' misses their line about the leader. To see what they print,"
+                        : "To see what the nodes do,")
+                + " use 'dsim run' with --narrate");
+    }
+
+    private static UsageException lacksRole(Scenario scenario) {
+        String problem = "dsim cannot tell which node leads";
         return scenario.hasPrograms()
                 ? new UsageException(
                         problem
@@ -84,14 +83,14 @@ record Experiment(
                         ImmutableList.of(".role(\"leader\", \"the elected node\", new Aggregate<>(MyLeaders::new))"));
     }
 
-    private static UsageException noMessages(Electors electors, ElectionCount count, UncountedMessages uncounted) {
+    private static UsageException noMessages(Electors electors, CountedRun run) {
         String problem = "dsim has recognized no election message. ";
         if (electors.hasPrograms()) {
             return new UsageException(
-                    problem + uncounted.advice().orElse("Make sure that the programs reach each other"));
+                    problem + run.adviceOnTypes().orElse("Make sure that the programs reach each other"));
         } else if (CountingRule.of(electors) == CountingRule.METRIC) {
             return new UsageException("the nodes have sent no election message. "
-                    + (count.hasLeaderCrashed()
+                    + (run.count().hasLeaderCrashed()
                             ? electors.adviceOnProbes()
                                     .orElse("Make sure that they notice the leader's crash before the run ends")
                             : "Crash their leader, for example with --crash leader@5s"));

@@ -1,5 +1,6 @@
 package dsim.scenarios.measure.election;
 
+import dsim.check.Doubt;
 import dsim.check.Verdict;
 import dsim.document.Numbers;
 import dsim.scenarios.model.Scenario;
@@ -13,13 +14,15 @@ import java.util.Optional;
 /// @param hasMissedLeader whether the leader should have crashed, but no crash has hit a leader
 /// @param abort the exception or limit that has cut the count short
 /// @param failure the first failed check of the scenario, with its explanation
+/// @param doubtAboutLeader why dsim cannot tell which node leads, and so cannot tell when an election is over
 record Trial(
         Setup setup,
         long seed,
         ElectionCount observed,
         boolean hasMissedLeader,
         Optional<String> abort,
-        Optional<String> failure) {
+        Optional<String> failure,
+        Optional<Doubt> doubtAboutLeader) {
 
     /// The scenario for one row of the report.
     ///
@@ -55,12 +58,20 @@ record Trial(
 
     /// Whether the faults have left another number of live nodes than the study wanted.
     boolean hasOtherSize() {
-        return abort.isEmpty() && !hasMissedLeader && observed.live() != setup.size();
+        return abort.isEmpty() && doubtAboutLeader.isEmpty() && !hasMissedLeader && observed.live() != setup.size();
     }
 
     /// The count; empty if the run did not hold the election that the study asks about.
     Optional<ElectionCount> count() {
-        return abort.isPresent() || hasMissedLeader || hasOtherSize() ? Optional.empty() : Optional.of(observed);
+        return abort.isPresent() || doubtAboutLeader.isPresent() || hasMissedLeader || hasOtherSize()
+                ? Optional.empty()
+                : Optional.of(observed);
+    }
+
+    /// The doubt that withholds the cost of this run, if it would otherwise have one.
+    Optional<Doubt> doubt() {
+        return doubtAboutLeader.or(
+                () -> count().filter(ElectionCount::isFinished).flatMap(ElectionCount::withholding));
     }
 
     Optional<Double> secondsToAgree() {

@@ -7,6 +7,7 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.primitives.Ints;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
+import dsim.check.Doubt;
 import dsim.check.RoleTracker;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
@@ -28,8 +29,9 @@ import java.util.Set;
 /// Ids are the nodes' [numbers][Numberings], unless the lines show otherwise. If p4 says `self` while p3 names 3, there
 /// are two leaders, or else the ids begin at 0. So this class reads the lines twice: [#byNumbers] and [#byClaims]. A
 /// verdict on which the readings differ is [in doubt][#doubtAboutNumbers], until a leader confirms its number, or a
-/// second leader is followed under another node's number too.
-final class LeaderReadings implements RoleTracker, StateSink {
+/// second leader is followed under another node's number too. For programs that never say `self`, [FirstId] decides
+/// whether the ids begin at 0.
+final class LeaderReadings implements RoleTracker, StateSink, Doubt.Source {
 
     /// The leader that a program names since some time, and the leader that it had named before.
     private record Statement(String leader, long sinceNanos, String former) {
@@ -45,6 +47,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
     private final Numberings numberings;
     private final Leaders byNumbers;
     private final Leaders byClaims;
+    private final FirstId firstId;
 
     /// The programs that have a rule for `leader`, but none for `id`.
     private final Set<Address> withoutId = new HashSet<>();
@@ -87,6 +90,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
         numberings = new Numberings(groups);
         byNumbers = new Leaders(groups, confirmed, this::ownerOf);
         byClaims = new Leaders(groups, confirmed, _ -> Optional.empty());
+        firstId = new FirstId(groups, numberings);
         for (Deployment.NodeGroup<ProgramSettings> group : groups) {
             if (group.config().namesLeadersWithoutId()) {
                 withoutId.addAll(group.nodes());
@@ -117,6 +121,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
         }
         byNumbers.on(event);
         byClaims.on(event);
+        firstId.on(event);
         if (event.subject() instanceof ProgramObservation.HasId && withoutId.contains(event.node())) {
             numbered.add(event.node());
             renumber();
@@ -281,8 +286,32 @@ final class LeaderReadings implements RoleTracker, StateSink {
         return misnumbered.size() > 1 && confirmed.isEmpty();
     }
 
-    /// The reading that faults and pictures follow. A conflict makes [#byClaims] the likely one.
+    FirstId firstId() {
+        return firstId;
+    }
+
+    /// The reading that faults and pictures follow.
     Leaders likely() {
+        return firstId.reading().orElseGet(this::assumed);
+    }
+
+    /// Whether a node has said that another node is its leader.
+    boolean follows(Address follower, Address leader) {
+        Leaders leaders = likely();
+        return leaders.followedBy(follower)
+                .filter(id -> id.equals(WatchRule.OTHER)
+                        ? leaders.holders().contains(leader)
+                        : leaders.nodeOf(id).equals(Optional.of(leader)))
+                .isPresent();
+    }
+
+    @Override
+    public List<Doubt> doubts() {
+        return firstId.doubt().stream().toList();
+    }
+
+    /// The likely reading, apart from the question of the [first id][FirstId]. A conflict makes it [#byClaims].
+    Leaders assumed() {
         return isRenumbered() || conflict.or(() -> lastingConflict).isPresent() ? byClaims : byNumbers;
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The likely ids of programs that have no rule for `id`. An argument that differs in all command lines may be the id,
 /// and otherwise the number in a node's name may be.
@@ -27,6 +28,7 @@ final class Numberings {
     private final List<Map<String, Address>> ofNames = new ArrayList<>();
 
     private final Map<Address, String> numbersInNames = new LinkedHashMap<>();
+    private int highestNumber;
 
     Numberings(List<Deployment.NodeGroup<ProgramSettings>> groups) {
         Map<Address, List<String>> arguments = new LinkedHashMap<>();
@@ -38,6 +40,7 @@ final class Numberings {
                             .expand(node.host(), number, group.config().groupSize(), _ -> 0);
                     arguments.put(node, Splitter.on('/').splitToList(Identities.normalized(command)));
                     numbersInNames.put(node, number.toString());
+                    highestNumber = Math.max(highestNumber, number);
                 });
             }
         }
@@ -79,8 +82,7 @@ final class Numberings {
     /// names, unless an argument such as `{n-1}` gives these numbers to other nodes. If several arguments do so in
     /// different ways, no id is known.
     Map<Address, String> ids() {
-        List<Map<Address, String>> rivals = ofArguments.stream()
-                .filter(nodes -> numbersInNames.values().stream().anyMatch(nodes::containsKey))
+        List<Map<Address, String>> rivals = numbersInArguments()
                 .<Map<Address, String>>map(nodes -> ImmutableBiMap.copyOf(nodes).inverse())
                 .distinct()
                 .toList();
@@ -88,6 +90,21 @@ final class Numberings {
             return numbersInNames;
         }
         return rivals.size() == 1 ? rivals.getFirst() : ImmutableMap.of();
+    }
+
+    private Stream<Map<String, Address>> numbersInArguments() {
+        return ofArguments.stream()
+                .filter(nodes -> numbersInNames.values().stream().anyMatch(nodes::containsKey));
+    }
+
+    /// Whether an argument such as `{n}` or `{n-1}` may be the id.
+    boolean areInArguments() {
+        return numbersInArguments().findAny().isPresent();
+    }
+
+    /// The highest number in the name of a node; 0 if no program has a rule for `leader`.
+    int highestNumber() {
+        return highestNumber;
     }
 
     /// The node that has an id; empty if the remaining numberings give the id to no node, or to several.

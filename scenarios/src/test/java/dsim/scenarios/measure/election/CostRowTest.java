@@ -2,7 +2,6 @@ package dsim.scenarios.measure.election;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import java.util.List;
 import java.util.Optional;
@@ -19,14 +18,14 @@ class CostRowTest {
                 ImmutableMultiset.of(),
                 ImmutableMultiset.of(),
                 ImmutableMultiset.of(),
-                ImmutableList.of(),
+                Optional.empty(),
                 Optional.empty(),
                 secondsToAgree,
                 objection,
                 objection.isEmpty() ? ElectionCount.Completion.FINISHED : ElectionCount.Completion.ENDLESS,
                 false,
                 false);
-        return new Trial(FOUR_NODES, 1, count, false, Optional.empty(), Optional.empty());
+        return new Trial(FOUR_NODES, 1, count, false, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     @Test

@@ -130,7 +130,7 @@ class OwnActorTest {
         String conclusion =
                 new ObjectMapper().readTree(said.out()).at("/answer/0").asString();
         assertEquals(name.equals("usual"), conclusion.contains("or 13 with Ping"), conclusion);
-        assertEquals(name.equals("unusual"), conclusion.contains("Bully"), conclusion);
+        assertEquals(!name.equals("usual"), conclusion.contains("Bully"), conclusion);
         assertEquals(20 - 13, row.get("seconds").asDouble());
     }
 

@@ -89,7 +89,7 @@ class WatchTest {
                     expected,
                     transcripts.run(
                             steps,
-                            key + ", watch: [{line: '(.)', leader: $1, state: $1}]",
+                            key + ", watch: [{line: '(.)', leader: p$1, state: $1}]",
                             "faults: [" + faults + "], expect: [{finally: " + check + "}]"));
         }
     }

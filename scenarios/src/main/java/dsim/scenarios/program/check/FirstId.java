@@ -1,0 +1,135 @@
+package dsim.scenarios.program.check;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Ints;
+import dsim.actor.Address;
+import dsim.algorithm.Deployment;
+import dsim.algorithms.election.protocol.ElectionObservation;
+import dsim.check.Basis;
+import dsim.check.Doubt;
+import dsim.node.Behaviour;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.WatchRule;
+import dsim.scenarios.program.watch.Identities;
+import dsim.trace.TraceEvent;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds out whether n programs number themselves from 0 or from 1, if neither a rule nor an argument gives their ids.
+/// A printed 0 or n proves the numbering. The n counts more, because a program may also print 0 for "no leader".
+public final class FirstId {
+
+    /// The evidence behind each statement that names a program as the leader.
+    public enum Evidence implements Basis {
+        /// Which node has which id.
+        IDS
+    }
+
+    enum State {
+        /// The ids begin at 1, or something else gives the ids, or no program has named a leader by its number.
+        AS_ASSUMED,
+        ZERO,
+        UNKNOWN
+    }
+
+    private final Numberings numberings;
+    private final Leaders fromZero;
+    private final Leaders withoutIds;
+
+    /// Whether the first id can no longer be in question.
+    private boolean isSettled;
+
+    private boolean hasPrintedZero;
+
+    /// The last printed id that fits both numberings.
+    private Optional<Integer> ambiguous = Optional.empty();
+
+    private State state = State.AS_ASSUMED;
+
+    FirstId(List<Deployment.NodeGroup<ProgramSettings>> groups, Numberings numberings) {
+        this.numberings = numberings;
+        this.fromZero = new Leaders(groups, Map.of(), _ -> Optional.empty());
+        this.withoutIds = new Leaders(groups, Map.of(), _ -> Optional.empty());
+        this.isSettled = numberings.highestNumber() == 0
+                || groups.stream()
+                        .map(Deployment.NodeGroup::config)
+                        .filter(config -> config.has(WatchRule.Key.LEADER))
+                        .anyMatch(config -> !config.edition().has(Behaviour.PROVEN_FIRST_ID)
+                                || !config.namesLeadersWithoutId()
+                                || config.leadsWithoutId());
+    }
+
+    /// Follows an event. The [Numberings] must have noted it already.
+    void on(TraceEvent event) {
+        if (isSettled) {
+            return;
+        }
+        withoutIds.on(event);
+        fromZero.on(event);
+        Address node = event.node();
+        if (event.subject() instanceof ProgramObservation.HasId has) {
+            withoutIds.renumber(node, Optional.empty());
+            fromZero.renumber(node, Optional.ofNullable(Ints.tryParse(has.id())).map(id -> Integer.toString(id - 1)));
+        } else if (event.subject() instanceof ProgramObservation.KnowsLeader knows) {
+            Optional.ofNullable(Ints.tryParse(Identities.normalized(knows.leader())))
+                    .ifPresent(this::onPrinted);
+            state = stateOfEvidence();
+        } else if (event.subject() instanceof ElectionObservation.Joined) {
+            isSettled = true; // the programs use the ids of dsim's own members
+            state = State.AS_ASSUMED;
+        }
+    }
+
+    private void onPrinted(int id) {
+        isSettled = id == numberings.highestNumber();
+        hasPrintedZero |= id == 0;
+        if (id > 0 && id < numberings.highestNumber()) {
+            ambiguous = Optional.of(id);
+        }
+    }
+
+    private State stateOfEvidence() {
+        if (isSettled || numberings.areInArguments()) {
+            return State.AS_ASSUMED;
+        } else if (hasPrintedZero) {
+            return State.ZERO;
+        }
+        return ambiguous.isPresent() ? State.UNKNOWN : State.AS_ASSUMED;
+    }
+
+    State state() {
+        return state;
+    }
+
+    /// Whether the ids may yet turn out to begin at 0. Afterwards, [#fromZero] no longer follows the run.
+    boolean isOpen() {
+        return !isSettled;
+    }
+
+    /// The reading in which each id is one less than the number of its node.
+    Leaders fromZero() {
+        return fromZero;
+    }
+
+    /// The reading that takes the place of the assumed ids. While the first id is unknown, no id means any node.
+    Optional<Leaders> reading() {
+        return switch (state) {
+            case AS_ASSUMED -> Optional.empty();
+            case ZERO -> Optional.of(fromZero);
+            case UNKNOWN -> Optional.of(withoutIds);
+        };
+    }
+
+    Optional<Doubt> doubt() {
+        return ambiguous
+                .filter(_ -> state == State.UNKNOWN)
+                .map(id -> new Doubt(
+                        Doubt.Kind.MISSING,
+                        ImmutableSet.of(Evidence.IDS, WatchRule.Key.LEADER),
+                        TraceEvent.noNode(),
+                        "dsim cannot tell which node has the id " + id + ": the ids may begin at 0 or at 1",
+                        UnambiguousCheck.ADVICE));
+    }
+}

@@ -1,0 +1,181 @@
+package dsim.scenarios.measure.election;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// `run`, a limit and `measure elections` all give the whole cost of a program's election, or all give none.
+class WholeCostTest {
+
+    private static final int VACUOUS = 5;
+
+    /// The lowest node starts. Among n nodes, that costs n(n − 1)/2 questions, as many answers, and n − 1
+    /// announcements. The winner announces itself before it answers. Afterwards, the followers may poll it.
+    private static final String BULLY = """
+            me, size, answer, tell, poll = int(sys.argv[1]), int(sys.argv[2]), *sys.argv[3:]
+            s = socket.socket(type=socket.SOCK_DGRAM)
+            s.bind(("127.0.0.1", 5000 + me))
+            def send(word, others):
+                for other in others:
+                    s.sendto(f"{word} {me}".encode(), ("127.0.0.1", 5000 + other))
+            def elect():
+                send("ELECTION", range(me + 1, size + 1))
+                if me == size:
+                    print("Leader is", me)
+                    send(tell, range(1, me))
+            def watch(leader):
+                while poll != "never":
+                    time.sleep(1)
+                    send(poll, [leader])
+            has_started = me == 1
+            if has_started:
+                time.sleep(0.5)
+                elect()
+            while True:
+                word, sender = s.recv(99).decode().split()
+                if word == "ELECTION":
+                    if not has_started:
+                        has_started = True
+                        elect()
+                    send(answer, [int(sender)])
+                elif word == tell:
+                    print("Leader is", sender)
+                    threading.Thread(target=watch, args=[int(sender)]).start()
+                elif word == poll:
+                    send("INFO", [int(sender)])
+            """;
+
+    /// The highest node leads, and sends heartbeats. The next node misses them first, and announces itself to the m − 1
+    /// lower nodes. It may send them another word before.
+    private static final String HEIR = """
+            me, size, word = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
+            s = socket.socket(type=socket.SOCK_DGRAM)
+            s.bind(("127.0.0.1", 5000 + me))
+            s.settimeout(1 + size - me)
+            def send(word):
+                for other in range(1, me):
+                    s.sendto(f"{word} {me}".encode(), ("127.0.0.1", 5000 + other))
+            print("Leader is", size)
+            try:
+                while me < size:
+                    kind, sender = s.recv(99).decode().split()
+                    if kind == "COORDINATOR":
+                        print("Leader is", sender)
+            except socket.timeout:
+                send(word)
+                print("Leader is", me)
+                send("COORDINATOR")
+            while True:
+                time.sleep(0.3)
+                send("BEAT")
+            """;
+
+    private static final String LAB = """
+            stop: {at: 8s}
+            network: {latency: 1ms..20ms, order: any}
+            nodes:
+              p:
+                python: "member.py {n} {nn} WORDS"
+                count: SIZE
+                watch: [{line: 'Leader is (\\d+)', leader: $1}]
+            measure: [election.messages]
+            expect: [{at: end, metric: election.messages, max: 1000}]
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private PythonLab lab;
+
+    @BeforeEach
+    void needsPython() {
+        PythonLab.assumePython();
+        lab = new PythonLab(directory);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HERE, COORDINATOR, never", "OK, COORDINATOR, GET_COORDINATOR", "HERE, GET_coordinator, PING"})
+    void givesTheWholeCost(String answer, String announcement, String poll) throws IOException {
+        write(BULLY, 4, answer + " " + announcement + " " + poll, "");
+
+        assertCost(4, 6 + 6 + 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OK, never", "HERE, never", "OK, GET_COORDINATOR"})
+    void givesNoCostIfTheAnnouncementIsUnknown(String answer, String poll) throws IOException {
+        write(BULLY, 4, answer + " CHIEF " + poll, "");
+
+        assertNoCost(4, "CHIEF");
+    }
+
+    @Test
+    void countsALoneAnnouncementAfterACrash() throws IOException {
+        write(HEIR, 5, "BEAT", "faults: [{at: 3s, crash: leader}]");
+
+        assertCost(4, 3);
+    }
+
+    @Test
+    void doubtsALoneAnnouncementAfterANewType() throws IOException {
+        write(HEIR, 5, "VOTE", "faults: [{at: 3s, crash: leader}]");
+
+        assertNoCost(4, "VOTE");
+    }
+
+    @Test
+    void saysThatAProgramNeverElects() throws IOException {
+        write("time.sleep(1000)", 3, "", "");
+
+        Shell.Said said = lab.dsim("measure elections lab.yaml");
+
+        said.assertSays(ExitCode.USAGE, "no node ever led");
+        assertFalse(said.err().contains("needs a rule"), said.err());
+    }
+
+    private void write(String program, int size, String words, String faults) throws IOException {
+        lab.write("member.py", program);
+        lab.write("lab.yaml", LAB.replace("WORDS", words).replace("SIZE", Integer.toString(size)) + faults);
+    }
+
+    private void assertCost(int live, int messages) {
+        JsonNode run = json("run lab.yaml", ExitCode.OK);
+
+        assertEquals(messages, run.at("/metrics/election.messages/value").asInt(), run::toString);
+        JsonNode study = study(live, ExitCode.OK);
+        assertEquals(messages, study.at("/sizes/0/messages").asInt(), study::toString);
+    }
+
+    private void assertNoCost(int live, String type) {
+        JsonNode run = json("run lab.yaml", VACUOUS);
+        JsonNode study = study(live, VACUOUS);
+
+        assertFalse(run.at("/metrics/election.messages/value").isNumber(), run::toString);
+        assertTrue(study.at("/sizes/0/messages").isNull(), study::toString);
+        assertTrue(study.at("/runs/0/messages").isNull(), study::toString);
+        assertTrue(study.get("answer").toString().contains(type), study::toString);
+    }
+
+    private JsonNode study(int live, int exitCode) {
+        return json("measure elections lab.yaml --seeds 1 --sizes " + live, exitCode);
+    }
+
+    private JsonNode json(String command, int exitCode) {
+        Shell.Said said = lab.dsim(command + " --json");
+        said.assertSays(exitCode);
+        return JsonMapper.shared().readTree(said.out());
+    }
+}
