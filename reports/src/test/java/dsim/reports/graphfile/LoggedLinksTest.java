@@ -1,7 +1,6 @@
 package dsim.reports.graphfile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -108,26 +107,35 @@ class LoggedLinksTest {
             #              | ('127.0.0.1', 600#)
             localhost:600# | 600#
             """)
-    void warnsIfNoPeerIsAnyonesNeighbour(String peer, String neighbour) {
-        GraphDegrees graph = read(triangleWithTail(peer, neighbour));
-
-        assertEquals(7, graph.tally().n());
-        assertTrue(graph.doubt().isPresent());
+    void refusesALogInWhichNoPeerIsAnyonesNeighbour(String peer, String neighbour) {
+        assertThrows(TableException.class, () -> read(triangleWithTail(peer, neighbour)));
     }
 
-    @Test
-    void warnsOnlyOfTheFirstLineWithWordsBesideAList() {
-        String doubt = read("1 knows [2]~2 knows 3 4~3 knows [1] since 12~4 knows [1] since 13")
-                .doubt()
-                .orElseThrow();
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 knows [2]~2 knows 3 4~3 knows [1] since 12~4 knows [1] since 13 | 3
+            1 knows [0]~2 knows 2 peers: [0, 1]                               | 2
+            1 knows 0~2 knows 2 peers: {0, 1}                                 | 2
+            1 knows Peer 0~2 knows Peer 0, Peer 1                             | 1
+            1 knows 0~2 knows 0 and 1                                         | 2
+            p1 knows p2~p2 knows p3~p3 knows p4~p4 knows p1.                  | 4
+            """)
+    void refusesOtherWordsAmongTheNeighboursAndNamesTheLine(String log, int line) {
+        String message = assertThrows(TableException.class, () -> read(log)).brief();
 
-        assertTrue(doubt.startsWith("line 3"), doubt);
-        assertFalse(doubt.contains("line 4"), doubt);
+        assertTrue(message.startsWith(line + ":"), message);
     }
 
-    @Test
-    void warnsIfAFullStopBecomesPartOfAName() {
-        assertTrue(read(triangleWithTail("p#", "p#.") + "~p4 knows p1").doubt().isPresent());
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "p1 knows seed, p2~p2 knows seed",
+                "p1 knows seed p2~seed knows p2",
+                "ann knows bob cy~bob knows cy",
+                "1 knows -> [2, 3]~2 knows -> [3]"
+            })
+    void aWordThatClearlyNamesANodeIsANode(String log) {
+        assertEquals("[2, 2, 2]", degrees(read(log)).toString());
     }
 
     /// A star with three leaves. Only a port belongs to the host before it.

@@ -186,15 +186,17 @@ class PrintedGraphTest {
             EDGELIST | (0 1)~(0 2)~(1 2)                | '(0'
             EDGELIST | Edge(1, 2)~Edge(1, 3)~Edge(2, 3) | 'Edge(1'
             EDGELIST | (0, 1): 0.5~(0, 2): 0.7          | '0:1'
-            DOT      | graph { a -- "b]" }              | 'b]'
+            EDGELIST | Edge: (1, 0)~Edge: (2, 0)~Edge: (2, 1) | line 1
             ADJLIST  | Peer 1: [2, 3]~Peer 2: [1]       | 'Peer 1'
             ADJLIST  | 1: [(2, 5), (3, 7)]~2: [(1, 5)]  | '1:5'
             ADJLIST  | [[1, 2], [0], [0]]               | the first item
             """)
-    void warnsOfNamesThatMayBeMisread(GraphFormat format, String form, String expected) {
-        String doubt = read(form.replace('~', '\n'), format).doubt().orElseThrow();
+    void refusesNamesThatMayBeMisread(GraphFormat format, String form, String expected) {
+        String message =
+                String.valueOf(assertThrows(IllegalArgumentException.class, () -> read(form.replace('~', '\n'), format))
+                        .getMessage());
 
-        assertTrue(doubt.contains(expected), doubt);
+        assertTrue(message.contains(expected), message);
     }
 
     @Test

@@ -95,6 +95,11 @@ class HandedInAlphaTest {
                 "time,peer,degree 1,a,1 2,b,1 3,a,2 4,c,1 | | 2",
                 "run,peer,degree 1,a,1 1,b,1 1,a,2 2,c,1 | | 2",
                 "run,peer,degree 1,a,1 1,b,1 2,a,2 2,c,1 | | 0",
+                "p1,1 p2,1 p1,2 p3,1 | | 2",
+                "12:00:01,p1,1 12:00:02,p2,1 12:00:03,p1,2 12:00:04,p3,1 | | 2",
+                "p1,1 p2,1 p1,2 p3,1 | --column=2 | 0",
+                "p1,1 p2,1 p4,2 p3,1 | | 0",
+                "degree,1 degree,1 degree,2 degree,1 | | 0",
                 "ip,port,degree h,6001,1 h,6002,2 h,6003,1 | | 0",
                 "peer,degree a,1 b,1 a,2 c,1 | --column=degree | 0"
             })

@@ -164,27 +164,34 @@ class LoggedSampleTest {
             k=1: 2~k=2: 3~k=4: 1                                  | ``               | the value 2
             1 2~2 2~1 4~4 1                                       | --counts         | line 3
             Nodes degrees:~(1, 2)~(2, 2)~(4, 1)                   | --counts         | line 3
-            from=1 to=2~from=2 to=3~from=3 to=1~from=4 to=1       | --edges          | 'from=1' and 'to=2'
-            1 h:2~2 h:3~3 h:1~4 h:1                               | --edges          | 'h:2' and '1'
-            1 (4) 2 3 4 5~2 (2) 1 3                               | --format adjlist | '(4)' and '1'
-            Node 1 -> 2 3~Node 2 -> 3~Node 4 -> 1                 | --format adjlist | 'Node' and '1'
             """)
     void warnsOfADoubtfulReading(String log, String options, String doubt) throws IOException {
         assertSays(powerlaw(log, options), ExitCode.OK, doubt, "--line");
     }
 
-    @Test
-    void warnsIfAGroupFindsMoreThanTheNeighbours() throws IOException {
-        String log = "1 knows [2, 3] since 12~2 knows [3]";
-
-        assertSays(powerlaw(log, "--edges", "--line", "(\\d) knows (.*)"), ExitCode.OK, "line 1", "--line");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            from=1 to=2~from=2 to=3~from=3 to=1~from=4 to=1 | --edges          | line 1: 'from=1'
+            1 h:2~2 h:3~3 h:1~4 h:1                         | --edges          | line 1: 'h:2'
+            1 (4) 2 3 4 5~2 (2) 1 3                         | --format adjlist | line 1: '(4)'
+            Node 1 -> 2 3~Node 2 -> 3~Node 4 -> 1           | --format adjlist | line 1: 'Node'
+            """)
+    void refusesWordsThatWouldBecomeNodes(String log, String options, String place) throws IOException {
+        assertSays(powerlaw(log, options), ExitCode.USAGE, place, "--line");
     }
 
     @Test
-    void warnsIfAFullStopBecomesPartOfAName() throws IOException {
+    void refusesAGroupThatFindsMoreThanTheNeighbours() throws IOException {
+        String log = "1 knows [2, 3] since 12~2 knows [3]";
+
+        assertSays(powerlaw(log, "--edges", "--line", "(\\d) knows (.*)"), ExitCode.USAGE, "line 1");
+    }
+
+    @Test
+    void refusesAFullStopThatBecomesPartOfAName() throws IOException {
         Shell.Said said = powerlaw(edges("pA knows pB."), "--edges", "--line", "(\\S+) knows (.*)");
 
-        assertSays(said, ExitCode.OK, "'p2.' and 'p1'", "--line");
+        assertSays(said, ExitCode.USAGE, "line 1: 'p2.'");
     }
 
     @Test

@@ -213,7 +213,7 @@ class ProgramOverlayIT {
                 "",
                 "  server: {python: \"peer.py 99\", count: 2}\n");
 
-        lab.dsim("measure alpha s.yaml --seeds 1..2").assertSays(ExitCode.OK, "cannot tell whom new peers prefer");
+        lab.dsim("measure alpha s.yaml --seeds 1..2").assertSays(ExitCode.OK, "cannot tell whom new peers choose");
     }
 
     @Test
