@@ -303,12 +303,12 @@ public final class SweepCommand implements Callable<Integer> {
         SweepPoint first = plan.points().getFirst();
         SweepReport report = new SweepReport(
                 result,
-                changed.get().facts(first.values()),
+                changed.get().facts(first.settings()),
                 !vary.isEmpty() || changed.get().varies(),
                 this::again);
         Document document = untested.addTo(
                 report.edits(changed.get().request().allEdits()).document().with(idle.answer()));
-        document = OldBehaviour.of(changed.get().at(first.values()), first.scenario())
+        document = OldBehaviour.of(changed.get().at(first.settings()), first.scenario())
                 .map(old -> Answer.of(old.sentences().toArray(String[]::new)))
                 .map(document::with)
                 .orElse(document);

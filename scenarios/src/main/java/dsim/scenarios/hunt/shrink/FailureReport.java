@@ -11,11 +11,13 @@ import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.document.WordList;
+import dsim.fault.FaultSchedule;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.hunt.Failure;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.FailureStory;
+import dsim.scenarios.run.text.FaultText;
 import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.yaml.FlowText;
 import java.util.ArrayList;
@@ -81,7 +83,7 @@ public final class FailureReport {
             sections.add(new Paragraphs("variations", "What varies in the failing scenario", variations));
         }
         sections.add(
-                Answer.of(removal(smallest.removedNodes())),
+                Answer.of(removal(smallest.removedNodes()), removalOfFaults(smallest, file)),
                 new Answer(Variations.explained(smallest, mayMatter), ImmutableList.of()));
         sections.add(listing(smallest.draft(), file));
         neighbour.ifPresent(passing -> sections.add(new Paragraphs(
@@ -115,6 +117,20 @@ public final class FailureReport {
             names.add(Numbers.counted(nodes.size() - names.size(), "other node"));
         }
         return names.isEmpty() ? "" : "Shrinking has removed " + WordList.of(names) + ".";
+    }
+
+    /// Without this sentence, readers would take the story for that of their own scenario.
+    private static String removalOfFaults(ScenarioShrinker.Failing smallest, String file) {
+        List<FaultSchedule.Entry> removed = smallest.removedPlannedFaults();
+        if (removed.isEmpty()) {
+            return "";
+        }
+        FaultSchedule.Entry first = removed.getFirst();
+        return "This is the run of the shrunk scenario " + file + ", which lacks the planned "
+                + first.fault().kind() + " at "
+                + FaultText.time(first.at())
+                + (removed.size() > 1 ? " and " + Numbers.counted(removed.size() - 1, "other planned fault") : "")
+                + ".";
     }
 
     /// The trail as lines, for the JSON field `events`. Readers see it as a table.

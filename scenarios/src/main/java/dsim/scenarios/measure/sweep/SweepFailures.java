@@ -253,7 +253,7 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
 
     private Command replay(Run run) {
         List<String> settings = new ArrayList<>();
-        run.at().point().values().forEach((path, value) -> settings.add(path + "=" + value));
+        run.at().point().settings().forEach((path, value) -> settings.add(path + "=" + value));
         if (run.summary().isDecidedByPlan()) {
             settings.addAll(run.at().point().alone().settings());
         }

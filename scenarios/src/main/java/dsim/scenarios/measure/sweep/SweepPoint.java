@@ -7,24 +7,39 @@ import dsim.fault.Fault;
 import dsim.fault.Target;
 import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
+import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.RunTotal;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.seeds.PlannedFaultsOnly;
 import dsim.scenarios.run.seeds.RunSummary;
 import dsim.scenarios.storage.Journal;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
 /// One point of a sweep's grid.
 ///
-/// @param values the varied values by path; empty if nothing is varied
+/// @param settings the varied values by path, as `--set` takes them; empty if nothing is varied
 /// @param scenario the scenario with these values
 /// @param definition the resolved scenario as YAML; equal definitions give equal runs
 /// @param alone the plan that each seed also runs without random faults
 public record SweepPoint(
-        ImmutableMap<String, String> values, Scenario scenario, String definition, PlannedFaultsOnly alone) {
+        ImmutableMap<String, String> settings, Scenario scenario, String definition, PlannedFaultsOnly alone) {
+
+    /// The varied values by path, as reports show them. A group that omits nodes has fewer nodes than its `count`.
+    ImmutableMap<String, String> values() {
+        Map<String, String> values = new LinkedHashMap<>(settings);
+        for (Group group : scenario.groups()) {
+            if (!group.without().isEmpty()) {
+                values.replace(ShortOption.NODES.path(group.name()), Integer.toString(group.size()));
+            }
+        }
+        return ImmutableMap.copyOf(values);
+    }
 
     /// The value of a metric, or of a total that the scenario measures, in a run of this point.
     OptionalDouble value(RunSummary run, String name) {
@@ -118,7 +133,7 @@ public record SweepPoint(
 
     /// The varied values, such as `nodes.p.count=4, network.loss=1%`; empty if nothing is varied.
     public String label() {
-        return values.entrySet().stream()
+        return settings.entrySet().stream()
                 .map(value -> value.getKey() + "=" + value.getValue())
                 .collect(Collectors.joining(", "));
     }

@@ -55,6 +55,25 @@ class HuntCommandTest {
         shell.run("hunt", "yes.yaml", "--seeds", "1..10").assertSays(ExitCode.OK, "failure rate below");
     }
 
+    @ParameterizedTest
+    @CsvSource({"--brief, true", "--no-shrink, false"})
+    void saysThatItsStoryLacksAPlannedFault(String option, boolean isRemoved) throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), """
+                nodes: {p: {run: bully, count: 3}}
+                stop: {at: 30s}
+                faults: [{at: 5s, for: 1s, pause: p1}, {at: 10s, partition: [[p1], [p2, p3]]}]
+                expect: [{always: at-most-one-leader}]
+                """);
+
+        Shell.Said said = shell.run("hunt", "s.yaml", "--seeds", "1..1", option);
+
+        assertEquals(ExitCode.FAILED, said.exitCode(), said.err());
+        assertEquals(
+                !isRemoved, Files.readString(directory.resolve("hunt-s-1.yaml")).contains("pause"));
+        assertEquals(
+                isRemoved, said.out().replaceAll("\\s+", " ").contains("lacks the planned pause at 5 s."), said.out());
+    }
+
     @Test
     void writesAMinimalFailingScenarioAndAPassingVariant() throws IOException {
         Shell.Said said = hunt("--seeds", "16..20");
