@@ -60,6 +60,7 @@ public final class RequestReader {
         } catch (UsageException e) {
             throw SettingGuess.withWholePaths(workspace, request).orElse(e);
         }
+        MisspeltNames.refuse(request);
         checkFaults(request, reading.orThrow(), isOfGrid);
         return reading;
     }

@@ -193,24 +193,33 @@ class ExerciseTermsLawTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            berkeley --clock 12:55,1:05,1:00         | 05:00:00 | 1
-            berkeley --clock 3:00pm,3:25,2:50        | 15:05:00 | 1
-            berkeley --clock 12:55pm,1:05PM,1pm      | 13:00:00 | 0
-            berkeley --clock 11:59pm,12:03am         | 00:01:00 | 0
-            berkeley --clock 12:55,13:05,13:00       | 13:00:00 | 0
-            berkeley --clock 1:00am,11:00am          | 06:00:00 | 0
-            chord --bits 6 --ids 8,42,56 --key K54   | K54      | 1
-            chord --bits 6 --ids 8,42,56 --key 54    | 56 owns  | 0
-            chord --nodes 3 --key 6,10,15            | 6,10,15  | 1
+            berkeley --clock 12:55pm,1:05PM,1pm      | 13:00:00
+            berkeley --clock 11:59pm,12:03am         | 00:01:00
+            berkeley --clock 12:55,13:05,13:00       | 13:00:00
+            berkeley --clock 1:00am,11:00am          | 06:00:00
+            berkeley --clock 9:00,20:00              | 14:30:00
+            berkeley --clock 3:00,3:25,2:50          | 03:05:00
+            chord --bits 6 --ids 8,42,56 --key 54    | 56 owns
+            chord --nodes 3 --key K54                | K54
             """)
-    void aSecondReadingGetsAWarning(String line, String result, int warnings) {
+    void aValueWithOneMeaningGetsItsAnswer(String line, String result) {
         Shell.Said said = dsim("run " + line + " --json");
 
         assertTrue(said.out().contains(result), said.out());
-        assertEquals(
-                warnings,
-                new ObjectMapper().readTree(said.out()).get("warnings").size(),
-                said.err());
+        assertEquals(0, new ObjectMapper().readTree(said.out()).get("warnings").size(), said.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            berkeley --clock 12:55,1:05,1:00                 | am or pm
+            berkeley --clock 3:00pm,3:25,2:50                | am or pm
+            berkeley --clock master=12:55 --clock kmc=1:05   | am or pm
+            chord --bits 6 --ids 8,42,56 --key K54           | --key 54
+            chord --bits 6 --ids 8,42,56 --key 7,key_9       | --key 9
+            chord --nodes 3 --key 6,10,15                    | --ids
+            """)
+    void aValueWithTwoMeaningsIsRefused(String line, String advice) {
+        dsim("run " + line).assertSays(2, advice);
     }
 
     @Test

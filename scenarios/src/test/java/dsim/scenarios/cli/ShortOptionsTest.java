@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -206,12 +207,12 @@ class ShortOptionsTest {
     /// Each of these entries has an `else`, which is meant for a node that a smaller count removes.
     @ParameterizedTest
     @CsvSource({"chord-lab, workload[0].node", "chord-join-and-query, workload[2].node", "gossip-lab, faults[0].crash"})
-    void noOtherNodeStandsInForANumber(String scenario, String path) {
+    void noOtherNodeStandsInForATypedNode(String scenario, String path) {
         Said said = dsim("run " + scenario + " --set " + path + "=80");
 
         assertEquals(2, said.exitCode());
         assertTrue(said.err().contains("'80'"), said.err());
-        assertNotEquals(2, dsim("run " + scenario + " --set " + path + "=gone").exitCode());
+        dsim("run " + scenario + " --set " + path + "=gone").assertSays(2, "'gone'");
     }
 
     @ParameterizedTest
@@ -225,6 +226,25 @@ class ShortOptionsTest {
 
         assertEquals(size, election.get("starters").asInt());
         assertEquals(leader, election.get("leader").asString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--nodes 3,6", "--vary nodes.p.count=5,8"})
+    void aSweepShowsTheNodesThatRan(String sizes) throws IOException {
+        Files.writeString(
+                directory.resolve("s.yaml"),
+                "stop: {at: 5s}\nnodes: {p: {run: bully, count: 6, without: [p2, p3]}}\nmeasure: [election.messages]");
+
+        JsonNode sweep = json("sweep s.yaml --seeds 1 " + sizes);
+
+        assertEquals(
+                List.of("3", "6"),
+                sweep.get("statistics").findValuesAsString("nodes.p.count").stream()
+                        .distinct()
+                        .toList());
+        assertTrue(
+                sweep.get("answer").toString().contains("with 6 nodes"),
+                sweep.get("answer").toString());
     }
 
     @ParameterizedTest

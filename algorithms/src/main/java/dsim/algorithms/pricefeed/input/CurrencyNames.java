@@ -2,15 +2,9 @@ package dsim.algorithms.pricefeed.input;
 
 import com.google.common.base.CharMatcher;
 import dsim.algorithms.pricefeed.market.Currency;
-import dsim.algorithms.pricefeed.market.Quote;
 import dsim.reports.table.Cells;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -59,23 +53,8 @@ final class CurrencyNames {
                 : Optional.empty();
     }
 
-    /// A clause for the summary that names the first two codes which differ only in final dots or in the width of their
-    /// letters; empty if there are none.
-    static String lookAlikes(List<Quote> quotes) {
-        Set<Currency> currencies = new LinkedHashSet<>();
-        quotes.forEach(quote -> Collections.addAll(currencies, quote.base(), quote.in()));
-        Map<String, Currency> byPlainCode = new TreeMap<>();
-        for (Currency currency : currencies) {
-            Currency other = byPlainCode.putIfAbsent(plainCode(currency), currency);
-            if (other != null) {
-                return "; '" + other + "' and '" + currency
-                        + "' count as two currencies, which may hide a cycle: if they are one, spell them alike";
-            }
-        }
-        return "";
-    }
-
-    private static String plainCode(Currency currency) {
+    /// A code without its final dots, and in letters of the usual width. Codes that differ only in that look alike.
+    static String plainCode(Currency currency) {
         StringBuilder plain = new StringBuilder();
         currency.toString()
                 .chars()

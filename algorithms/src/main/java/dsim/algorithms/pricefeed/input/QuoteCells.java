@@ -19,7 +19,9 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,6 +64,10 @@ final class QuoteCells {
     private final List<Integer> numericDates;
     private final Map<Integer, SlashDates> slashDates = new TreeMap<>();
     private final List<Quote> quotes = new ArrayList<>();
+
+    /// The line of the first quote of each currency, in the order of the table.
+    private final Map<Currency, Integer> firstLines = new LinkedHashMap<>();
+
     private boolean hasDates;
 
     /// The number of prices of a currency in itself that were not 1.
@@ -121,14 +127,28 @@ final class QuoteCells {
             DoubtfulColumns.refuseTimes(table, time, timeUnit.isPresent(), dates);
         }
         DoubtfulColumns.refuseCosts(table, all, hasBothSides);
+        refuseLookAlikes();
         return table.unused(all)
                 + (skipped == 0
                         ? ""
                         : "; read but skipped " + Numbers.counted(skipped, "price") + " of a currency in itself")
-                + CurrencyNames.lookAlikes(quotes)
                 + (time < 0 && quotes.stream().allMatch(quote -> quote.micros() == 0) && separateRepetitions()
                         ? "; without times, a market that is quoted again begins the next moment"
                         : "");
+    }
+
+    /// Two spellings of one currency would hide each cycle that passes through both.
+    private void refuseLookAlikes() {
+        Map<String, Currency> byPlainCode = new HashMap<>();
+        firstLines.forEach((currency, line) -> {
+            Currency other = byPlainCode.putIfAbsent(CurrencyNames.plainCode(currency), currency);
+            if (other != null) {
+                throw new TableException(
+                        line,
+                        "'" + other + "' and '" + currency + "' may be one currency. If they are, spell them alike;"
+                                + " otherwise give one of them a code with other letters");
+            }
+        });
     }
 
     /// Quotes of one moment would replace each other unseen, so each repetition of a market is a microsecond later.
@@ -255,6 +275,8 @@ final class QuoteCells {
         if (quotes.size() == QuoteScript.MOST) {
             throw new TableException(row.line(), "a script has at most " + QuoteScript.MOST + " quotes");
         } else if (!base.equals(in)) {
+            firstLines.putIfAbsent(base, row.line());
+            firstLines.putIfAbsent(in, row.line());
             quotes.add(
                     offer.side() == Offer.Side.NEITHER
                             ? new Quote(micros, base, in, offer.price())

@@ -138,12 +138,23 @@ class QuoteTableTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"EUR., true", "ＥＵＲ, true", "EＵR., true", "EUR, false", "EURC, false", "EUR.M, false", "CHF., false"})
-    void warnsOfCodesThatLookAlike(String code, boolean warns) {
-        QuoteTable table = QuoteTable.read("base,quote,price\nUSD,EUR,0.9\n" + code + ",GBP,0.9\nGBP,USD,1.3");
+    @ValueSource(strings = {"EUR.", "ＥＵＲ", "EＵR."})
+    void refusesCodesThatLookAlike(String code) {
+        String message =
+                String.valueOf(assertThrows(IllegalArgumentException.class, () -> QuoteTable.read(cycleWith(code)))
+                        .getMessage());
 
-        assertEquals(!warns, table.isPlain());
-        assertEquals(warns, table.summary().contains("'EUR' and '" + code + "'"), table.summary());
+        assertTrue(message.contains("line 3") && message.contains("'EUR' and '" + code + "'"), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EUR", "EURC", "EUR.M", "CHF."})
+    void acceptsCodesThatDiffer(String code) {
+        assertTrue(QuoteTable.read(cycleWith(code)).isPlain());
+    }
+
+    private static String cycleWith(String code) {
+        return "base,quote,price\nUSD,EUR,0.9\n" + code + ",GBP,0.9\nGBP,USD,1.3";
     }
 
     /// Each row is a time and a market, and a row's price is its position in the file.

@@ -196,13 +196,12 @@ final class ClockInput {
         return origins;
     }
 
-    /// Warns if the times of day are probably the readings of clock faces.
-    Optional<String> warning() {
-        if (!TimesOfDay.mayBeClockFaces(writtenTimes)) {
-            return Optional.empty();
-        }
-        return Optional.of("--clock reads " + String.join(", ", writtenTimes) + " on a 24-hour clock, but these times"
-                + " are closer on a 12-hour dial. If they are clock faces, add am or pm to each, as in 12:55pm,1:05pm");
+    /// Throws an `IllegalArgumentException` if the times of day may be the readings of clock faces.
+    void refuseClockFaces() {
+        checkArgument(
+                !TimesOfDay.mayBeClockFaces(writtenTimes),
+                "these times are closer on a 12-hour dial than on a 24-hour clock, so they have two meanings. Add am or pm"
+                        + " to each time, such as 12:55pm,1:05pm");
     }
 
     /// Says so if a use has a valid offset. An invalid use gets only its refusal.

@@ -187,11 +187,11 @@ public final class InputOptions {
                 : List.of();
     }
 
-    /// A warning if a valid value is probably not read as the user means it.
-    Optional<String> warningOn(Edit.Given given) {
-        return placesOf(given.option()) instanceof Places.Requests
-                ? requestLists(given).warning()
-                : Optional.empty();
+    /// Throws an `IllegalArgumentException` if a valid value has a second meaning.
+    void refuseAmbiguous(Edit.Given given) {
+        if (placesOf(given.option()) instanceof Places.Requests) {
+            requestLists(given).refuseDisguisedIdentifiers();
+        }
     }
 
     /// The values of a parameter's list, which needs no brackets.

@@ -80,15 +80,24 @@ public final class InputReader {
             ClockInput clocks = new ClockInput(request);
             uses.forEach(use -> blaming(use, () -> clocks.add(use)));
             blaming(uses.getFirst(), () -> settings.addAll(clocks.settings(latency, parameters)));
-            clocks.warning().ifPresent(request.reader()::warn);
+            if (!uses.stream().allMatch(this::isSaved)) {
+                blaming(uses.getFirst(), clocks::refuseClockFaces);
+            }
             return settings;
         }
         for (int i = 0; i < uses.size(); i++) {
             int repetition = i;
             blaming(uses.get(i), () -> settings.addAll(inputs.read(uses.get(repetition), repetition, isSweep)));
-            inputs.warningOn(uses.get(i)).ifPresent(request.reader()::warn);
+            if (!isSaved(uses.get(i))) {
+                blaming(uses.get(i), () -> inputs.refuseAmbiguous(uses.get(repetition)));
+            }
         }
         return settings;
+    }
+
+    /// Whether an option comes from a saved run, in which it keeps the meaning that it had.
+    private boolean isSaved(Edit.Given option) {
+        return request.source().options().repeats(option);
     }
 
     private List<Setting> withImplied(List<Setting> settings) {

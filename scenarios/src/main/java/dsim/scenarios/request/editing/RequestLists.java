@@ -85,19 +85,21 @@ record RequestLists(Places.Requests places, Edit.Given given, boolean isExercise
         return settings;
     }
 
-    /// Warns of keys that are hashed as words, although they look like identifiers.
-    Optional<String> warning() {
+    /// Throws an `IllegalArgumentException` if a key would be hashed as a word, although it looks like identifiers.
+    void refuseDisguisedIdentifiers() {
         if (!places.mayList()) {
-            return Optional.empty();
-        } else if (!isExercise) {
-            return given.value().matches("[0-9]+(, ?[0-9]+)+")
-                    ? Optional.of(given + " is hashed as one word. To look up each number, give the nodes' --ids too")
-                    : Optional.empty();
+            return;
         }
-        return values().stream()
-                .filter(value -> value.matches("(?i)(k|key)[ _-]?[0-9]+|[0-9]+( +[0-9]+)+"))
-                .findFirst()
-                .map(word -> given.option() + " hashes '" + word + "' as a word. If it is an identifier, write "
-                        + word.replaceFirst("^\\D+", "").replaceAll(" +", ","));
+        checkArgument(
+                isExercise || !given.value().matches("[0-9]+(, ?[0-9]+)+"),
+                "to look up several identifiers, give the identifiers of the nodes too, such as --ids 3,7,11");
+        for (String value : values()) {
+            checkArgument(
+                    !(isExercise && value.matches("(?i)(k|key)[ _-]?[0-9]+|[0-9]+( +[0-9]+)+")),
+                    "'%s' may be an identifier, or a word to hash. Write an identifier without letters, such as %s %s",
+                    value,
+                    given.option(),
+                    value.replaceFirst("^\\D+", "").replaceAll(" +", ","));
+        }
     }
 }

@@ -89,7 +89,7 @@ record SetOrder(Request request, UnaryOperator<Request> lists) {
     }
 
     private static boolean changes(Edit edit, Request request) {
-        return !areSame(request, request.with(edit));
+        return request.isChangedBy(edit);
     }
 
     private static boolean areSame(Request one, Request other) {

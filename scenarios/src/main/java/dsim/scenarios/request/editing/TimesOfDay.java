@@ -38,6 +38,8 @@ final class TimesOfDay {
 
     private static final Pattern HALF_OF_DAY = Pattern.compile("(?i)(\\d{1,2})(:[\\d:.]+)? ?([ap])\\.?m\\.?");
 
+    private static final Pattern BEYOND_DIAL = Pattern.compile("(00?|1[3-9]|2[0-3]):[\\d:.]+");
+
     private TimesOfDay() {}
 
     /// Whether a value is meant as a time of day, and not as an offset.
@@ -62,10 +64,12 @@ final class TimesOfDay {
         }
     }
 
-    /// Whether valid times lie closer together on a dial of twelve hours, although not all of them say am or pm.
+    /// Whether valid times lie closer together on a dial of twelve hours, although not all of them say am or pm. A
+    /// time such as 13:05 or 0:30 shows that the list uses a 24-hour clock.
     static boolean mayBeClockFaces(List<String> values) {
         List<Duration> times = Lists.transform(values, TimesOfDay::parse);
         return !values.stream().allMatch(HALF_OF_DAY.asMatchPredicate())
+                && values.stream().noneMatch(BEYOND_DIAL.asMatchPredicate())
                 && spreadNanos(times, DAY.dividedBy(2)) < spreadNanos(times, DAY);
     }
 
