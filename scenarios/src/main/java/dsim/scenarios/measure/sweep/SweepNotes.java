@@ -14,6 +14,7 @@ import dsim.scenarios.measure.sweep.SweepReport.Point;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Stop;
+import dsim.scenarios.run.seeds.RunSummary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -69,7 +70,7 @@ final class SweepNotes {
     }
 
     /// Names the metrics under `measure` that the short answer lacks, because only some of the reported metrics fit.
-    static String leftOut(Scenario scenario, ShownMetrics shown) {
+    static String leftOut(Scenario scenario, ShownMetrics shown, List<Point> points) {
         List<String> wanted = scenario.measures().stream()
                 .map(MetricDefinition::name)
                 .distinct()
@@ -77,11 +78,36 @@ final class SweepNotes {
         String further = wanted.stream()
                 .filter(name -> shown.all().contains(name) && !shown.brief().contains(name))
                 .collect(Collectors.joining(", "));
-        String absent =
-                wanted.stream().filter(name -> !shown.all().contains(name)).collect(Collectors.joining(", "));
+        String absent = wanted.stream()
+                .filter(name ->
+                        !shown.all().contains(name) && doubting(name, points).isEmpty())
+                .collect(Collectors.joining(", "));
         return ((further.isEmpty() ? "" : "The short answer leaves out " + further + "; see --details. ")
                         + (absent.isEmpty() ? "" : "No run has a value for " + absent + "."))
                 .strip();
+    }
+
+    /// Gives the doubt in place of the first missing mean that the scenario asks for, or that other runs have a value
+    /// for.
+    static String withheld(Scenario scenario, List<Point> points) {
+        Stream<String> measured =
+                points.stream().flatMap(point -> point.runs().stream()).flatMap(run -> run.metrics().keySet().stream());
+        return Stream.concat(scenario.measures().stream().map(MetricDefinition::name), measured)
+                .distinct()
+                .flatMap(name -> doubting(name, points)
+                        .map(run -> "There is no mean of " + name + " where a run is in doubt. With seed " + run.seed()
+                                + ", " + run.doubtAbout(name).orElseThrow() + ".")
+                        .stream())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Optional<RunSummary> doubting(String metric, List<Point> points) {
+        return points.stream()
+                .flatMap(point -> point.runs().stream())
+                .filter(run ->
+                        !run.withheld().isEmpty() && run.doubtAbout(metric).isPresent())
+                .findFirst();
     }
 
     /// Names the starter of the elections; empty if the user varies the requests, so that the table shows them. If a

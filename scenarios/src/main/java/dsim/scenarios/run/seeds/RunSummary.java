@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 /// @param failed the failed expectations, beginning with any exception
 /// @param vacuous the expectations that had too little to judge
 /// @param metrics the metrics by name, and their parts by `name.part`; metrics without samples are absent
+/// @param withheld the doubt, with its advice, in place of each metric that rests on one
 /// @param warnings the warnings about programs and about checks that saw no fact
 /// @param ignored the settings of programs that dsim has not simulated; empty if the run has passed
 /// @param faults the effects of the faults
@@ -45,6 +46,7 @@ public record RunSummary(
         ImmutableList<Failure> failed,
         ImmutableList<Failure> vacuous,
         ImmutableSortedMap<String, Double> metrics,
+        ImmutableMap<String, String> withheld,
         ImmutableList<String> warnings,
         ImmutableList<String> ignored,
         FaultEffects faults,
@@ -61,6 +63,10 @@ public record RunSummary(
         RunResult result = judgement.result();
         Map<String, Double> metrics = new HashMap<>();
         result.metrics().forEach((name, measured) -> put(metrics, name, measured));
+        ImmutableMap.Builder<String, String> withheld = ImmutableMap.builder();
+        result.metrics()
+                .forEach((name, measured) ->
+                        measured.doubt().ifPresent(doubt -> withheld.put(name, doubt.withAdvice())));
         return new RunSummary(
                 result.scenario().seed(),
                 result.outcome(),
@@ -70,6 +76,7 @@ public record RunSummary(
                 summarized(FailureStory.exceptionFirst(result).stream()),
                 select(result, Verdict::isVacuous),
                 ImmutableSortedMap.copyOf(metrics),
+                withheld.buildOrThrow(),
                 result.warnings(),
                 result.hints().ignored(),
                 judgement.faults(),
@@ -129,6 +136,14 @@ public record RunSummary(
         return value != null && Double.isFinite(value) ? OptionalDouble.of(value) : OptionalDouble.empty();
     }
 
+    /// The doubt in place of a metric, or of the metric whose part it is.
+    public Optional<String> doubtAbout(String metric) {
+        return withheld.entrySet().stream()
+                .filter(each -> metric.equals(each.getKey()) || metric.startsWith(each.getKey() + "."))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
     /// Whether a metric lists only the parts that have occurred.
     public static boolean isTally(String metric) {
         return metric.startsWith("messages.by-type") || metric.startsWith("dropped.by-reason");
@@ -149,6 +164,7 @@ public record RunSummary(
                                 ? ImmutableMap.of("withoutRandomFaults", json(withoutRandomFaults))
                                 : ImmutableMap.of())
                 .put("metrics", metrics)
+                .putAll(withheld.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("withheld", withheld))
                 .putAll(warnings.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("warnings", warnings))
                 .putAll(faults.isStalled() ? ImmutableMap.of("withoutProgress", true) : ImmutableMap.of())
                 .putAll(faults.mayHideFailure() ? ImmutableMap.of("mayHideFailure", true) : ImmutableMap.of())
@@ -176,6 +192,10 @@ public record RunSummary(
             ImmutableSortedMap.Builder<String, Double> metrics = ImmutableSortedMap.naturalOrder();
             ((Map<?, ?>) field(json, "metrics"))
                     .forEach((name, value) -> metrics.put((String) name, ((BigDecimal) value).doubleValue()));
+            ImmutableMap.Builder<String, String> withheld = ImmutableMap.builder();
+            if (json.get("withheld") instanceof Map<?, ?> doubts) {
+                doubts.forEach((name, doubt) -> withheld.put((String) name, (String) doubt));
+            }
             String verdict = (String) field(json, "verdict");
             return new RunSummary(
                     Seed.parse(((BigDecimal) field(json, "seed")).toPlainString()),
@@ -189,6 +209,7 @@ public record RunSummary(
                     checks((List<?>) field(json, "failed")),
                     checks(json.get("vacuous") instanceof List<?> vacuous ? vacuous : List.of()),
                     metrics.buildOrThrow(),
+                    withheld.buildOrThrow(),
                     strings(json, "warnings"),
                     strings(json, "notSimulated"),
                     new FaultEffects(

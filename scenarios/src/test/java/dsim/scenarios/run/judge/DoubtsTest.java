@@ -10,16 +10,22 @@ import dsim.check.Basis;
 import dsim.check.Doubt;
 import dsim.check.Measurement;
 import dsim.check.Verdict;
+import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.live.judge.HostFindings;
+import dsim.scenarios.live.judge.UnreadMessages;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.WatchRule;
 import dsim.scenarios.request.Resolver;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.testkit.Shell;
 import dsim.trace.TraceEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -40,7 +46,7 @@ class DoubtsTest {
 
     private ExpectationSpec claim(String check) {
         String yaml = """
-                stop: {at: 1s}
+                stop: {at: 20s}
                 nodes:
                   p:
                     python: p.py
@@ -141,5 +147,34 @@ class DoubtsTest {
 
         assertEquals(isVacuous, verdict.isVacuous());
         assertEquals(holds, verdict.holds());
+    }
+
+    /// The check fails at 10 s. The host's findings pass through JSON, as they do for a replay.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        eventually: {prints: a}, within: 3s | 6  | 8  | true
+        eventually: {prints: a}, within: 3s | 9  | 16 | true
+        eventually: {prints: a}, within: 3s | 5  | 7  | false
+        eventually: {prints: a}, within: 3s | 10 | 12 | false
+        finally: {prints: a}                | 1  | 2  | true
+        always: {never-prints: a}           | 8  | 11 | false
+        """)
+    void voidsOnlyADeadlineInWhichTheHostStoodStill(String check, long from, long to, boolean isVacuous)
+            throws BrokenRecordException {
+        long second = 1_000_000_000;
+        HostFindings host = new HostFindings(
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Duration.ZERO,
+                ImmutableList.of(new Basis.Period(from * second, to * second)),
+                UnreadMessages.NONE);
+        Doubts doubts =
+                new Doubts(ImmutableList.copyOf(HostFindings.parse(JsonReader.object(JsonPrinter.line(host.json())))
+                        .doubts()));
+        Verdict failure = new Verdict("check", false, 1, 10 * second, TraceEvent.noNode(), "", Optional.empty());
+
+        assertEquals(isVacuous, doubts.qualified(claim(check), failure).isVacuous());
+        assertEquals(verdict(true), doubts.qualified(claim(check), verdict(true)));
     }
 }
