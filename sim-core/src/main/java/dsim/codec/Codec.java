@@ -38,4 +38,11 @@ public interface Codec<M> {
         }
         return Optional.empty();
     }
+
+    /// Internal: decodes a message that has arrived after the actor closed the connection, so that a diagram can name
+    /// it.
+    /// The message must not influence other connections.
+    default Optional<Decoded<M>> decodeLate(ByteBuffer in) throws MalformedMessageException {
+        return decode(in);
+    }
 }

@@ -3,9 +3,11 @@ package dsim.live;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.codec.Codec;
+import dsim.trace.Call;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,9 @@ final class Connection {
     /// The peer's socket; on a connection that this node opens, the address it connects to.
     final Address socket;
 
+    /// The connection as trace events know it; empty in the replay of a recording that lacks local ports.
+    final Optional<Call> call;
+
     /// The address by which the actor knows the peer.
     Address peer;
 
@@ -43,6 +48,9 @@ final class Connection {
 
     State state = State.OPEN;
     boolean hasReceived;
+
+    /// Whether the bytes received so far end with a whole message.
+    boolean isAtMessageStart = true;
 
     /// Whether something was sent after the peer had closed its side: the peer may have closed the other side as well.
     boolean isAnsweredLate;
@@ -58,13 +66,14 @@ final class Connection {
     /// Whether [#append] returned a view of [#unread].
     private boolean isReadingUnread;
 
-    Connection(int number, boolean isAccepted, Address socket, Codec<Object> codec) {
+    Connection(int number, boolean isAccepted, Address socket, Codec<Object> codec, Optional<Call> call) {
         this.number = number;
         this.isAccepted = isAccepted;
         this.socket = socket;
         this.peer = socket;
         this.key = socket;
         this.codec = codec;
+        this.call = call;
     }
 
     void setOutbound(OutboundChannel channel) {

@@ -10,6 +10,7 @@ import dsim.codec.MalformedMessageException;
 import dsim.codec.OversizeException;
 import dsim.codec.Schema;
 import dsim.network.DropReason;
+import dsim.trace.Call;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -60,18 +61,20 @@ final class Framing {
     }
 
     /// Encodes a message that the actor sends; empty if it is dropped, since it is too large.
-    Optional<byte[]> encode(Codec<Object> codec, Address to, Object message) {
+    Optional<byte[]> encode(Codec<Object> codec, Address to, Object message, Optional<Call> call) {
         sink.clear();
         try {
             codec.encode(message, sink);
         } catch (OversizeException oversize) {
             log.effect(() -> "drops " + message + " to " + to + ": " + oversize.getMessage());
-            log.sent(to, message, 0);
-            log.droppedOutbound(to, message, DropReason.OVERSIZE);
+            log.during(call, () -> {
+                log.sent(to, message, 0);
+                log.droppedOutbound(to, message, DropReason.OVERSIZE);
+            });
             return Optional.empty();
         }
         byte[] bytes = sink.toByteArray();
-        log.sent(to, message, bytes.length);
+        log.during(call, () -> log.sent(to, message, bytes.length));
         log.effect(() -> "sends " + message + " to " + to + ", " + bytes.length + " bytes"
                 + (recordsMessages() ? "" : " " + StepLog.hash(bytes)));
         return Optional.of(bytes);
@@ -89,6 +92,15 @@ final class Framing {
         }
     }
 
+    /// Decodes a message that has arrived too late for the actor; empty if the bytes begin with no whole message.
+    static Optional<Object> decodeLate(Codec<Object> codec, ByteBuffer in) {
+        try {
+            return codec.decodeLate(in).map(Decoded::message);
+        } catch (MalformedMessageException | RuntimeException _) {
+            return Optional.empty();
+        }
+    }
+
     /// Malformed bytes in words.
     static String describe(MalformedMessageException malformed, ByteBuffer in) {
         byte[] shown = new byte[Math.min(SHOWN_BYTES, in.limit())];
@@ -98,9 +110,9 @@ final class Framing {
     }
 
     /// Reports received bytes that are dropped.
-    void drop(Address from, String what, int bytes, DropReason reason) {
+    void drop(Address from, String what, int bytes, DropReason reason, Optional<Call> call) {
         log.effect(() -> "drops " + what + " from " + from);
-        log.droppedInbound(from, what, bytes, reason);
+        log.during(call, () -> log.droppedInbound(from, what, bytes, reason));
     }
 
     /// Where a sender can be reached. One that listens on all interfaces has the host of its socket.

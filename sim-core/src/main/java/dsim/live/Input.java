@@ -14,6 +14,11 @@ public sealed interface Input {
     /// The node accepts a connection.
     record Accepted(int connection, Address peer) implements Input {}
 
+    /// A connection that the node has opened is established.
+    ///
+    /// @param local the node's own socket, with the temporary port that the peer sees
+    record Connected(int connection, Address local) implements Input {}
+
     /// Bytes are received on a connection.
     record Bytes(int connection, ByteString bytes) implements Input {}
 

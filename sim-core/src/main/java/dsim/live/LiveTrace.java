@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.network.DropReason;
+import dsim.trace.Call;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
@@ -13,6 +14,8 @@ import java.util.Optional;
 
 /// Sends the trace events of all nodes of a host to the registered sinks.
 final class LiveTrace {
+
+    final LocalCalls calls = new LocalCalls();
 
     private final TraceDispatcher dispatcher;
     private long messages;
@@ -50,6 +53,11 @@ final class LiveTrace {
     /// Reports an event of a message.
     void emit(Kind kind, long at, Address node, Address peer, Object message, int bytes, String reason) {
         dispatcher.emit(kind, at, node, peer, message, ++messages, bytes, reason);
+    }
+
+    /// Runs code that reports an event of a TCP connection.
+    void during(Optional<Call> call, Runnable reporting) {
+        dispatcher.during(call, reporting);
     }
 
     void refused(long at, Address client, Address node, Object request) {

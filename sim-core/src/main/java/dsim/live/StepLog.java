@@ -7,6 +7,7 @@ import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.fault.FaultSchedule;
 import dsim.network.DropReason;
+import dsim.trace.Call;
 import dsim.trace.TraceEvent.Kind;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -95,6 +96,11 @@ final class StepLog {
     /// Reports a client's request to a node that is down.
     void refused(Address client, Object request) {
         trace.refused(now, client, address, request);
+    }
+
+    /// Runs code that reports an event of a TCP connection.
+    void during(Optional<Call> call, Runnable reporting) {
+        trace.during(call, reporting);
     }
 
     void sent(Address to, Object message, int bytes) {

@@ -61,7 +61,26 @@ function findSteps(run) {
   const chapters = scene.captions.filter(({at}) => !times.has(at) && (at > end || !own.length && scene.hasNews))
       .map(chapter => ({...chapter, event: -1, order: -1, isPastLimit: chapter.at > end}));
   told.forEach((step, i) => step.order = Math.max(step.event, told[i - 1]?.order ?? -1));
-  return [...told, ...untold, ...chapters].sort((a, b) => a.at - b.at || a.order - b.order);
+  const steps = [...told, ...untold, ...chapters];
+  resignations(run).filter(({to}) => to < end).forEach(span => tellResignation(run, span, steps));
+  return steps.sort((a, b) => a.at - b.at || a.order - b.order);
+}
+
+/** The periods of leaders that end while their node keeps running, and does not lead again at once. */
+function resignations(run) {
+  const beginnings = new Set(run.states.filter(span => span.isDown || span.label === 'leader').map(span => `${span.node} ${span.from}`));
+  return run.spans.filter(span => span.node && span.label === 'leader' && span.from < span.to && span.to < run.end
+      && !beginnings.has(`${span.node} ${span.to}`));
+}
+
+/** Says that a node gives up the lead: in the node's step at that instant, or else in a step of its own. */
+function tellResignation(run, {node, to: at}, steps) {
+  const row = run.nodes.indexOf(node), words = `${run.shownNames[row]} gives up the lead`;
+  const present = steps.filter(step => step.at === at);
+  if (present.some(step => step.text.includes(words))) return;
+  const own = present.find(({event}) => event >= 0 && run.isLocal(event) && run.node[event] === row);
+  if (own) own.text += `; ${words}`;
+  else steps.push({at, event: -1, order: Infinity, text: words});
 }
 
 const cutTo = (text, letters) => text.length > letters ? beginning(text, letters - 1) + '…' : text;

@@ -1,4 +1,4 @@
-const DASHES = [[], [12, 3], [10, 3, 2, 3], [5, 2]];
+const DASHES = [[], [12, 3], [10, 3, 2, 3], [5, 2]], HEARTBEAT_DASH = [2, 3];
 
 /** The colour that marks the trail of a failure, on light and dark pages. */
 const TRAIL_COLOUR = '#f2c200';
@@ -79,7 +79,7 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
       }
       pen.setLineDash([]);
       for (const a of arrows) {
-        if (run.kind[run.to[a]] === run.DELIVER) {
+        if (hasHead(a)) {
           if (count <= 3000) head(...ends(a));
         } else if (run.isLoss(run.to[a]) && !isFaded) {
           crosses.push(a);
@@ -112,6 +112,9 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
     }
     pen.lineWidth = 1;
   }
+
+  /** A message that has no end of its own ends with its sending. */
+  const hasHead = a => run.kind[run.to[a]] === run.DELIVER || run.goesElsewhere(run.to[a]);
 
   function head(x1, y1, x2, y2) {
     const length = Math.hypot(x2 - x1, y2 - y1) || 1;
@@ -231,7 +234,7 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
       eachArrow(a => {
         if (run.from[a] === message) {
           line(pen, ...visiblePart(a));
-          if (run.kind[run.to[a]] === run.DELIVER) head(...ends(a));
+          if (hasHead(a)) head(...ends(a));
         }
       });
     }

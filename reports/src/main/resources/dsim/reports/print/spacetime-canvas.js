@@ -52,8 +52,12 @@ function draw(view, pen, colour) {
   pen.restore();
 }
 
-/** Keeps the drawing of a view on a canvas: on the screen, on paper and in files. */
-function createScreen(view, canvas) {
+/**
+ * Keeps the drawing of a view on a canvas: on the screen, on paper and in files.
+ *
+ * @param onResize called after the view has got another width
+ */
+function createScreen(view, canvas, onResize) {
   const {timeAt, height} = view;
   const pen = canvas.getContext('2d', {alpha: false});
   let isQueued = false;
@@ -107,6 +111,7 @@ function createScreen(view, canvas) {
 
   function resize() {
     view.width = Math.max(300, canvas.clientWidth);
+    onResize();
     redraw();
   }
 

@@ -22,8 +22,10 @@ function readRun(bytes) {
   run.steps = columns.step;
   const counts = run.counts = new Uint32Array(run.names.length); // messages sent, by type
   const isLoss = event => kind[event] === DROP && run.names[name[event]] !== 'closed';
+  const elsewhere = new Set(run.scene.elsewhere);
   const losses = run.losses = [];
   const changes = run.changes = []; // events that begin or end an outage
+  const started = new Set(), restarts = new Set();
   const isOver = new Uint8Array(size);
   const {time: times, node: nodes, link: links, name: names, text: texts} = columns;
   let now = 0, at = 0, nextNode = 0, nextLink = 0, nextName = 0, nextText = 0, newTexts = 0, arrows = 0;
@@ -52,6 +54,8 @@ function readRun(bytes) {
       if (back) link[i] = i - back;
     } else if (isChange[what]) {
       changes.push(i);
+      if (run.kinds[what] === 'start' && started.has(at)) restarts.add(i);
+      started.add(at);
     }
     const told = texts[nextText++];
     text[i] = told === 1 ? -1 : told ? newTexts + 1 - told : newTexts++;
@@ -83,6 +87,10 @@ function readRun(bytes) {
     isEnd: event => kind[event] === DELIVER || kind[event] === DROP,
     /** Whether an event is the loss of a message. A message is not lost if its receiver has closed the connection on purpose. */
     isLoss,
+    /** Whether an event sends a message to another process, in which dsim cannot see it arrive. */
+    goesElsewhere: event => kind[event] === SEND && elsewhere.has(link[event]),
+    /** Whether an event starts a node that has run before. */
+    isRestart: event => restarts.has(event),
     /** Whether an event is neither end of a message. */
     isLocal: event => kind[event] !== SEND && !run.isEnd(event),
     /** For the end of a message its sending; otherwise the event itself. */

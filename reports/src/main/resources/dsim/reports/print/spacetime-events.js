@@ -89,6 +89,7 @@ function identity(run, event) {
 
 function short(run, event) {
   const kind = run.kinds[run.kind[event]];
+  if (run.isRestart(event)) return 'restart';
   if (!['observation', 'timer', 'action'].includes(kind)) return kind;
   return hidesFields(run, event) ? recordName(run, event) : beginning(inPlainWords(run, event), 60);
 }
@@ -104,7 +105,7 @@ function sentence(run, event) {
     case 'observation': return isRecord(run, event) && run.sentences.get(event) || `${node} reports ${subject}`;
     case 'storage': return `${node} uses its storage: ${subject}`;
     case 'action': return `a client requests at ${node}: ${subject}`;
-    case 'start': return `${node} starts`;
+    case 'start': return `${node} ${run.isRestart(event) ? 'restarts' : 'starts'}`;
     case 'crash': return `${node} ${subject === 'power-loss' ? 'loses power' : 'crashes'}`;
     case 'pause': return `${node} is paused`;
     case 'resume': return `${node} resumes`;
@@ -116,7 +117,7 @@ function sentence(run, event) {
 const isInput = (run, event) => ['deliver', 'timer', 'action', 'start', 'disconnect', 'resume'].includes(run.kinds[run.kind[event]]);
 
 function whyDropped(run, event) {
-  return run.isLoss(event) ? `is lost: ${run.names[run.name[event]]}` : 'is not read: the receiver has closed the connection';
+  return run.isLoss(event) ? `is lost: ${run.names[run.name[event]]}` : 'is late: the receiver has closed the connection';
 }
 
 /** The event to which a node was reacting. For a message that arrives or is lost, this is its sending. */

@@ -10,7 +10,7 @@ const KEYS = [
   [['0'], 'the whole run'],
   [['j', 'k'], 'next and previous event, or match of the search'],
   [['!'], 'next failed check'],
-  [['/'], 'search for words, nodes and messages, such as crash, p3 or Election#2, or for type:Election from:p3 to:p1 node:p3 drop:yes drop:no drop:loss'],
+  [['/'], 'search for words, nodes and messages, such as crash, lost, p3 or Election#2, or for type:Election from:p3 to:p1 node:p3 drop:yes drop:no drop:loss'],
   [['click'], 'what it is, why it happened, and what followed'],
   [['c'], 'show only what can have led to the selected event, and what it can have led to'],
   [['h', 'n', 'u'], 'hide the type or the node of the selected event; show all again'],
@@ -133,6 +133,7 @@ function listenToPointer(view, go, canvas) {
       }
     }
   });
+  canvas.addEventListener('pointercancel', () => dragged = null); // a finger scrolls the page
   canvas.addEventListener('pointerup', event => {
     if (dragged && !dragged.isMoved && !dragged.isStrip) select(view.eventAt(event.offsetX, event.offsetY), false);
     dragged = null;

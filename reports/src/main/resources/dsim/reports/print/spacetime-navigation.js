@@ -1,3 +1,18 @@
+/** How the types of messages are drawn, by their names. The two diagrams of a comparison share them. */
+const messageStyles = new Map();
+
+/** The colour and the mark follow from a type's name, so that they are the same on every page. No two types share a mark or a line. */
+function newStyle(type, isHeartbeat) {
+  const others = [...messageStyles.values()], bold = others.filter(style => !style.isHeartbeat).length;
+  const dashes = isHeartbeat ? [HEARTBEAT_DASH] : DASHES.map((_, i) => DASHES[(bold + i) % DASHES.length]);
+  const freeDash = look => dashes.find(dash => !others.some(style => style.look % 6 === look % 6 && style.dash === dash));
+  const hasFreeLine = [0, 1, 2, 3, 4, 5].some(freeDash);
+  // With this factor, the main types of the shipped algorithms differ in colour.
+  let look = [...type.toUpperCase()].reduce((hash, letter) => (hash * 32630 + letter.codePointAt(0)) % 1000003, 0) % 36;
+  while (others.some(style => style.look === look) || hasFreeLine && !freeDash(look)) look++;
+  return {look, isHeartbeat, dash: freeDash(look) ?? dashes[0]};
+}
+
 /**
  * Changes a view: moves, zooms, selects, searches.
  *
@@ -7,29 +22,19 @@
 function createNavigation(view, on) {
   const LEFT_MAX = 150, ROW_MIN = 6, ROW_MAX = 64;
   const {position, ofTime, placeOf, timeAt, end, toY, height, isHidden, isFaint} = view;
-  const styles = new Map(); // of the types of messages, by name
   let opened = null; // the last mark that was centred
-
-  /** The colour and the mark follow from a type's name, so that they are the same on every page. No two types of a run share both. */
-  function lookOf(type) {
-    // With this factor, the main types of the shipped algorithms differ in colour.
-    let look = [...type.toUpperCase()].reduce((hash, letter) => (hash * 32630 + letter.codePointAt(0)) % 1000003, 0) % 36;
-    while ([...styles.values()].some(style => style.look === look)) look++;
-    return look;
-  }
 
   /** Replaces the run. Nothing of the new one is selected or hidden. In a variant of the run before, all types keep their looks. */
   function load(run, isVariant) {
     run.looks = run.names.map((_, name) => name).filter(name => run.counts[name])
         .sort((a, b) => run.names[a] < run.names[b] ? -1 : 1);
     run.isHeartbeat = run.names.map((_, name) => run.scene.heartbeats?.includes(name));
-    if (!isVariant) styles.clear();
-    for (const name of run.looks.filter(each => !styles.has(run.names[each]))) {
-      const bold = [...styles.values()].filter(style => !style.isHeartbeat).length, isHeartbeat = run.isHeartbeat[name];
-      styles.set(run.names[name], {look: lookOf(run.names[name]), isHeartbeat, dash: isHeartbeat ? [2, 3] : DASHES[bold % DASHES.length]});
+    if (view.run && !isVariant) messageStyles.clear();
+    for (const name of run.looks.filter(each => !messageStyles.has(run.names[each]))) {
+      messageStyles.set(run.names[name], newStyle(run.names[name], run.isHeartbeat[name]));
     }
-    run.dash = run.names.map(name => styles.get(name)?.dash ?? []);
-    run.look = run.names.map(name => styles.get(name)?.look ?? -1);
+    run.dash = run.names.map(name => messageStyles.get(name)?.dash ?? []);
+    run.look = run.names.map(name => messageStyles.get(name)?.look ?? -1);
     run.looks.sort((a, b) => run.counts[b] - run.counts[a]);
     run.states = [...run.spans, ...outages(run)];
     const roles = new Set(run.spans.filter(span => span.node).map(span => span.label));
@@ -142,7 +147,10 @@ function createNavigation(view, on) {
     if (view.selected >= 0) scrollBy(toY(view.run.node[view.selected]) - height() / 2);
   }
 
-  /** Selects the next or the previous event. A search goes on at the other end of the run. */
+  /** Whether the search counts an event. A message counts by its sending. */
+  const isMatch = event => view.found[event] && !view.run.isEnd(event) && !isHidden(event);
+
+  /** Selects the next or the previous event. A search stops once at each message, and goes on at the other end of the run. */
   function step(direction) {
     const begin = view.selected >= 0 ? view.selected + direction
         : first(view.run.kind.length, i => position(i) >= (view.from + view.to) / 2) - (direction < 0 ? 1 : 0);
@@ -150,7 +158,7 @@ function createNavigation(view, on) {
     for (let tried = 0, i = begin; tried < size; tried++, i += direction) {
       const event = view.found ? (i + size) % size : i;
       if (event < 0 || event >= size) return;
-      if (!isHidden(view.run.origin(event)) && !isFaint(event)) return select(event);
+      if ((view.found ? isMatch(event) : !isHidden(view.run.origin(event))) && !isFaint(event)) return select(event);
     }
   }
 
@@ -179,5 +187,5 @@ function createNavigation(view, on) {
   }
 
   return {load, openAtStart, select, setRange, moveTo, move, zoom, fit, scrollBy, centre,
-    nextFailure, open, step, switchAxis, find, arrange};
+    nextFailure, open, step, switchAxis, find, isMatch, arrange};
 }

@@ -4,8 +4,8 @@ function matching(run, query) {
   if (!terms) return null;
   const lower = names => names.map(name => name.toLowerCase());
   const nodes = lower(run.nodes), names = lower(run.names), texts = lower(run.texts);
-  const reasons = new Map(); // why a message was dropped, by its sending
-  for (let i = 0; i < run.kind.length; i++) if (run.kind[i] === run.DROP) reasons.set(run.link[i], names[run.name[i]]);
+  const drops = new Map(); // by the sending of their messages
+  for (let i = 0; i < run.kind.length; i++) if (run.kind[i] === run.DROP) drops.set(run.link[i], i);
 
   const isMessage = event => run.kind[event] === run.SEND;
   const textOf = event => texts[run.text[event]] ?? '';
@@ -14,15 +14,15 @@ function matching(run, query) {
 
   const sentences = new Map(); // a long run repeats few sentences many times
   function sentenceOf(event) {
-    const key = run.sentences.has(event) ? -1 - event
+    const key = run.sentences.has(event) || run.isRestart(event) ? -1 - event
         : ((run.text[event] + 1) * run.kinds.length + run.kind[event]) * nodes.length + run.node[event];
     if (!sentences.has(key)) sentences.set(key, sentence(run, event).toLowerCase());
     return sentences.get(key);
   }
 
   function wasDropped(sent, how) {
-    if (how === 'yes' || how === 'no') return reasons.has(sent) === (how === 'yes');
-    return reasons.get(sent) === how;
+    if (how === 'yes' || how === 'no') return drops.has(sent) === (how === 'yes');
+    return names[run.name[drops.get(sent)]] === how;
   }
 
   /** The name of a node or a message must match as a whole, so that p1 does not find p10. */
@@ -35,6 +35,7 @@ function matching(run, query) {
     return event => {
       if (textOf(event).includes(word)) return true;
       if (!isMessage(event)) return sentenceOf(event).includes(word);
+      if (drops.has(event) && whyDropped(run, drops.get(event)).split(/:? /).includes(word)) return true;
       return isIdentity ? identity(run, event).toLowerCase().split(' ').includes(word) : names[run.name[event]].includes(word);
     };
   }

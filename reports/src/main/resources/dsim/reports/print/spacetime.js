@@ -25,15 +25,16 @@ function spaceTime(root, link = () => {}) {
   const canvas = make('canvas', plot, {tabIndex: 0, className: 'drawing'});
   canvas.setAttribute('role', 'img');
   const cursor = make('div', plot, {className: 'cursor', hidden: true});
-  make('p', root, {textContent: 'This space-time diagram has a row for each node, and time runs to the right. An arrow is a message; '
-      + 'a cross ends one that was lost. It has no head if its receiver had closed the connection. '
+  const hint = make('p', root, {textContent: 'This space-time diagram has a row for each node, and time runs to the right. An arrow is a message; '
+      + 'a cross ends one that was lost. It has no head if its receiver has not read it. '
       + 'Diamonds are what nodes report, circles are timers. A coloured part of a row is a role, such as '
       + 'leader; a grey one is a node that is down. Yellow marks the trail of a failure.', className: 'hint'});
+  const aboutOthers = make('span', hint);
   const detail = make('div', root, {className: 'detail'});
   detail.setAttribute('aria-live', 'polite');
   const keys = keysDialog(root);
 
-  const view = createView(), screen = createScreen(view, canvas);
+  const view = createView(), screen = createScreen(view, canvas, () => view.run && placeCursor());
   const go = createNavigation(view, {change: onChange, select: onSelect, arrange: onArrange, find: onFind, failure: player.seek});
   const rememberSoon = throttled(() => diagram.remember(), 350); // browsers refuse more frequent changes of the address
   let now = -1, wasPlaying = false, isInSight = false;
@@ -92,7 +93,7 @@ function spaceTime(root, link = () => {}) {
   }
 
   function onFind() {
-    const count = view.found?.reduce((sum, isFound, event) => sum + (isFound && !view.isHidden(view.run.origin(event))), 0);
+    const count = view.found?.reduce((sum, _, event) => sum + go.isMatch(event), 0);
     if (count === undefined) setText(matches, '');
     else setText(matches, count ? `${count.toLocaleString('en')} found` : 'nothing found');
   }
@@ -108,6 +109,8 @@ function spaceTime(root, link = () => {}) {
     root.inert = true;
     screen.resize();
     go.load(readRun(bytes), isVariant);
+    aboutOthers.textContent = view.run.scene.elsewhere.length
+        ? ' dsim cannot see whether a message arrives in another program, so such an arrow only shows when it was sent.' : '';
     failure.hidden = !view.run.marks.some(mark => mark.isFailure);
   }
 

@@ -142,6 +142,11 @@ public record Origin(
         return new Build("0.18.0", "").isLaterThan(build);
     }
 
+    /// Whether the file is of a release in which recordings lacked the local ports of calls.
+    public boolean predatesLocalPorts() {
+        return new Build("0.24.0", "").isLaterThan(build);
+    }
+
     /// Whether the file is of a release in which live runs ignored the offsets of a scenario's clocks.
     public boolean predatesLiveOffsets() {
         return revisions.getOrDefault("dsim", 0) <= WITHOUT_LIVE_OFFSETS;

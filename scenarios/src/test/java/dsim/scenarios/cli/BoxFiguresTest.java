@@ -135,12 +135,12 @@ class BoxFiguresTest {
     }
 
     @Test
-    void drawsOnlyThePairsIfTheAnswerNamesNoCycle() throws Exception {
+    void drawsThePairsWithTheirRatesIfTheAnswerNamesNoCycle() throws Exception {
         writePrices("0,EUR,USD,1.25\n0,GBP,USD,2.5\n0,EUR,GBP,0.5\n");
 
         draw("live arbitrage --offline prices.csv");
 
-        assertThat(texts()).contains("EUR", "GBP", "USD");
+        assertThat(texts()).containsSequence("1 EUR", "= 0.5 GBP", "= 1.25 USD").containsSequence("1 GBP", "= 2.5 USD");
         assertThat(arrows()).isEmpty();
         assertThat(pairLines()).isEqualTo(3);
     }
@@ -315,15 +315,17 @@ class BoxFiguresTest {
 
     @ParameterizedTest
     @CsvSource({
-        "run arbitrage, Currencies and exchange rates",
-        "run arbitrage --fee 1%, Currencies and exchange rates",
-        "run bitcoin, From the changed payee to the checks of the block"
+        "run arbitrage, Currencies and exchange rates, false",
+        "run arbitrage --fee 1%, Currencies and exchange rates, true",
+        "run bitcoin, From the changed payee to the checks of the block, false"
     })
-    void putsTheFigureDirectlyBelowThePlayer(String command, String title) throws IOException {
+    void putsTheFigureBelowThePlayerUnlessItIsAnExercisesWorking(String command, String title, boolean isExercise)
+            throws IOException {
         Shell.in(directory).run((command + " --html page.html").split(" ", -1));
 
         String page = Files.readString(directory.resolve("page.html"));
-        assertThat(page.indexOf("<figure>")).isGreaterThan(page.indexOf("class=\"spacetime\""));
+        assertThat(page.indexOf("<figure>") < page.indexOf("class=\"spacetime\""))
+                .isEqualTo(isExercise);
         assertThat(page).contains("<title id=\"figure-1-title\">" + title + "</title>");
     }
 

@@ -21,9 +21,11 @@ import dsim.document.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// The main figure of the arbitrage lab: the currencies on a circle, their quoted pairs, and one cycle as arrows.
 final class MarketFigure {
@@ -37,8 +39,16 @@ final class MarketFigure {
     /// The radius that each arrow needs for its rate.
     private static final double ROOM_FOR_RATE = 28;
 
+    /// The radius that each currency needs if its box lists prices.
+    private static final double ROOM_WITH_PRICES = 24;
+
+    private static final int PRICES_IN_BOX_MAX = 3;
+
     /// Each pair in both directions.
     private final SetMultimap<Currency, Currency> pairs = HashMultimap.create();
+
+    /// The latest prices of each currency, by the currency in which they are quoted.
+    private final Map<Currency, Map<Currency, Double>> prices = new HashMap<>();
 
     private final int currenciesMax;
     private boolean hasMoreCurrencies;
@@ -51,22 +61,24 @@ final class MarketFigure {
     /// Notes the pairs for which a message has prices.
     void onReceived(Object message) {
         if (message instanceof Quotes table) {
-            table.quotes().forEach(quote -> add(quote.base(), quote.in()));
+            table.quotes().forEach(quote -> add(quote.base(), quote.in(), quote.price()));
         } else if (message instanceof Prices prices) {
             for (Ticker ticker : prices.tickers()) {
                 if (ticker.hasPrice()) {
-                    add(ticker.pair().base(), ticker.pair().in());
+                    add(ticker.pair().base(), ticker.pair().in(), ticker.bid() > 0 ? ticker.bid() : ticker.ask());
                 }
             }
         }
     }
 
-    private void add(Currency base, Currency in) {
+    private void add(Currency base, Currency in, double price) {
         int unknown = (pairs.containsKey(base) ? 0 : 1) + (pairs.containsKey(in) ? 0 : 1);
         if (pairs.keySet().size() + unknown > currenciesMax) {
             hasMoreCurrencies = true;
-        } else if (pairs.put(base, in)) {
+        } else {
+            pairs.put(base, in);
             pairs.put(in, base);
+            prices.computeIfAbsent(base, _ -> new TreeMap<>()).put(in, price);
         }
     }
 
@@ -75,7 +87,8 @@ final class MarketFigure {
     }
 
     BoxDiagram withoutCycle() {
-        return diagram(List.of(), List.of(), Stroke.ARROW, "No profitable cycle was found.");
+        return diagram(
+                List.of(), List.of(), Stroke.ARROW, "No profitable cycle was found. The boxes show the latest rates.");
     }
 
     /// The figure of a profitable cycle, with its gain as the answer writes it.
@@ -114,8 +127,9 @@ final class MarketFigure {
     private BoxDiagram diagram(List<Step> steps, List<ImmutableList<String>> texts, Stroke stroke, String caption) {
         List<Currency> route = steps.stream().map(Step::from).toList();
         List<List<Currency>> arcs = arcs(route);
+        double room = route.isEmpty() ? ROOM_WITH_PRICES : ROOM;
         double radius =
-                Doubles.max(RADIUS_MIN, arcs.size() * arcs.getFirst().size() * ROOM, route.size() * ROOM_FOR_RATE);
+                Doubles.max(RADIUS_MIN, arcs.size() * arcs.getFirst().size() * room, route.size() * ROOM_FOR_RATE);
         Map<Currency, Box> boxes = new LinkedHashMap<>();
         for (int i = 0; i < arcs.size(); i++) {
             List<Currency> arc = arcs.get(i);
@@ -127,7 +141,14 @@ final class MarketFigure {
                         currency,
                         route.contains(currency)
                                 ? new Box(x, y, 0, Tone.HIGHLIGHTED, texts.get(i))
-                                : new Box(x, y, 0, Tone.PLAIN, currency.toString()));
+                                : new Box(
+                                        x,
+                                        y,
+                                        0,
+                                        Tone.PLAIN,
+                                        route.isEmpty()
+                                                ? withPrices(currency)
+                                                : ImmutableList.of(currency.toString())));
             }
         }
         ImmutableList<Link> links = links(boxes, steps, stroke);
@@ -138,6 +159,20 @@ final class MarketFigure {
                         + omission(boxes.size(), route.size()),
                 ImmutableList.copyOf(boxes.values()),
                 links);
+    }
+
+    /// The lines of a box that says what one unit of a currency costs, such as `1 EUR` and `= 1.1 USD`.
+    private ImmutableList<String> withPrices(Currency base) {
+        Map<Currency, Double> quoted = prices.getOrDefault(base, Map.of());
+        ImmutableList.Builder<String> lines = ImmutableList.builder();
+        lines.add((quoted.isEmpty() ? "" : "1 ") + base);
+        quoted.entrySet().stream()
+                .limit(PRICES_IN_BOX_MAX)
+                .forEach(price -> lines.add("= " + Numbers.significant(price.getValue(), 6) + " " + price.getKey()));
+        if (quoted.size() > PRICES_IN_BOX_MAX) {
+            lines.add("and " + (quoted.size() - PRICES_IN_BOX_MAX) + " more");
+        }
+        return lines.build();
     }
 
     /// Divides the circle into equal arcs, clockwise. Each currency of the cycle begins one, and the others fill them.

@@ -57,6 +57,9 @@ public final class GroupCodec implements Codec<GroupMessage> {
     private PickleReader reader;
     private Optional<GroupMessage> asked = Optional.empty();
     private boolean isDecoded;
+
+    /// Whether the actor has closed the connection. The transport learns nothing from later messages.
+    private boolean isLate;
     private boolean isText;
 
     GroupCodec(GroupTransport transport, Address self) {
@@ -197,13 +200,21 @@ public final class GroupCodec implements Codec<GroupMessage> {
                 return isBareText(in) ? decoded(invalidPickle(in)) : Optional.empty();
             }
             GroupMessage message = message(value.get());
-            onRead.accept(value.get(), message);
+            if (!isLate) {
+                onRead.accept(value.get(), message);
+            }
             return decoded(message);
         } catch (MalformedMessageException malformed) {
             in.position(start);
             reader = new PickleReader(limits());
             return onInvalidPickle(in, malformed);
         }
+    }
+
+    @Override
+    public Optional<Decoded<GroupMessage>> decodeLate(ByteBuffer in) throws MalformedMessageException {
+        isLate = true;
+        return decode(in);
     }
 
     /// Whether a request has begun without a protocol number, as all pickles of Python 3 have it: then no more will

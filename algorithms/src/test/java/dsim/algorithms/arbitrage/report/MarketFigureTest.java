@@ -46,7 +46,7 @@ class MarketFigureTest {
 
         assertTrue(figure.hasPairs());
         assertEquals(
-                List.of(List.of("EUR"), List.of("USD")),
+                List.of(List.of("1 EUR", "= 2 USD"), List.of("USD")),
                 figure.withoutCycle().boxes().stream()
                         .map(BoxDiagram.Box::lines)
                         .toList());

@@ -127,6 +127,9 @@ public record ReplayedRecording(
                     scenario.seed(),
                     new NamedNodes(ImmutableBiMap.copyOf(known).inverse(), ImmutableList.copyOf(sinks)));
             replay.follow(judge.script());
+            if (recording.origin().predatesLocalPorts()) {
+                replay.lackLocalPorts();
+            }
             for (PlannedNode player : PlannedNode.of(scenario, known)) {
                 Address address = recording.addresses().get(player.name());
                 if (address == null) {

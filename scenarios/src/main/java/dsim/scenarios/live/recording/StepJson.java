@@ -38,6 +38,8 @@ import java.util.Optional;
 ///
 /// - `start`: The node starts.
 /// - `accepted`: A peer connects. Each node numbers its connections from 1. Fields: `connection`, `peer`.
+/// - `connected`: A connection that the node has opened is established. The field `local` contains the node's own
+///   socket, by which a diagram recognizes the caller. Fields: `connection`, `local`.
 /// - `bytes`: Bytes arrive on a connection. Fields: `connection`, `hex`.
 /// - `message`: A message arrives. The field `hex` contains the encoded message. Fields: `connection`, `hex`.
 /// - `dropped`: Bytes arrive that do not form a valid message. Fields: `connection`, `what`, `size`, `why`.
@@ -78,7 +80,7 @@ final class StepJson {
         if (type == ByteString.class) {
             return "hex";
         }
-        if (type == Address.class) {
+        if (type == Address.class && !component.getName().equals("local")) {
             return "peer";
         }
         return component.getName().equals("reason") ? "why" : component.getName();

@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Appearance.Meaning;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.TimedAppearances;
 import dsim.algorithms.election.history.Handovers;
 import dsim.check.Property;
 import dsim.scenarios.program.ProgramObservation;
@@ -18,11 +19,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 
 /// Shows what the rules of `watch:` have read of each program: the text of `show`, or else its facts.
-final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
+final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appearance>>, TimedAppearances {
 
     /// The known facts about one process.
     private static final class Facts {
@@ -76,6 +78,11 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         programs.forEach((each, facts) ->
                 all.put(each, of(each, facts).news(each.equals(node) && !news.isEmpty() ? node.host() + news : "")));
         return ImmutableMap.copyOf(all);
+    }
+
+    @Override
+    public OptionalLong nextChangeNanos() {
+        return handovers.overdueFromNanos();
     }
 
     /// Returns the rest of a sentence about the node, if the observation is important.

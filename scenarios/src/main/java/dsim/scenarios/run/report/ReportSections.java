@@ -3,6 +3,7 @@ package dsim.scenarios.run.report;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import dsim.algorithms.lab.Input;
 import dsim.document.Answer;
 import dsim.document.BoxDiagram;
 import dsim.document.Chart;
@@ -11,6 +12,10 @@ import dsim.document.RingDiagram;
 import dsim.document.Section;
 import dsim.document.SpaceTime;
 import dsim.document.Table;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.Labs;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunResult;
 import java.util.ArrayList;
@@ -26,7 +31,8 @@ final class ReportSections {
     private final List<Section> details = new ArrayList<>();
     private final boolean isPageOfFailure;
 
-    ReportSections(RunResult result, List<Section> ofCommand, Optional<SpaceTime> player) {
+    ReportSections(RunResult result, List<Section> ofCommand, Optional<SpaceTime> player, List<Edit> edits) {
+        boolean isExercise = isExercise(result.scenario(), edits);
         story = result.story().map(FailureStory::sections).orElse(ImmutableList.of());
         isPageOfFailure = player.isPresent() && !story.isEmpty();
         for (Section section : result.sections()) {
@@ -37,13 +43,25 @@ final class ReportSections {
             }
         }
         details.addAll(ofCommand);
-        player.ifPresent(opening::add);
         if (player.isPresent() && story.isEmpty()) {
-            moveMainResultsToPlayer(ImmutableList.copyOf(Iterables.concat(result.sections(), ofCommand)));
+            moveMainResultsToPlayer(ImmutableList.copyOf(Iterables.concat(result.sections(), ofCommand)), isExercise);
         }
+        player.ifPresent(diagram -> opening.add(isExercise ? opening.size() : 0, diagram));
     }
 
-    /// The player of a page, and the main results below it.
+    /// Whether the user has typed the values of an exercise: an input that only this lab has, unlike `--nodes` or
+    /// `--crash`.
+    private static boolean isExercise(Scenario scenario, List<Edit> edits) {
+        return Labs.withScenario(scenario.name()).or(() -> Labs.withExercise(scenario.name())).stream()
+                .flatMap(lab -> lab.inputs().stream())
+                .map(Input::option)
+                .filter(option -> ShortOption.named(option).isEmpty())
+                .anyMatch(option ->
+                        edits.stream().anyMatch(edit -> edit.given().option().equals(option)));
+    }
+
+    /// The player of a page, and the main results. They stand below the player, unless they are the working of an
+    /// exercise.
     List<Section> opening() {
         return opening;
     }
@@ -72,8 +90,12 @@ final class ReportSections {
         return sections.stream().filter(each -> !(each instanceof Answer)).toList();
     }
 
-    private void moveMainResultsToPlayer(List<Section> own) {
+    private void moveMainResultsToPlayer(List<Section> own, boolean isExercise) {
         List<Section> main = mainResults(own);
+        if (isExercise) {
+            Iterables.addAll(main, Iterables.filter(topology, RingDiagram.class));
+            topology.removeAll(main);
+        }
         opening.addAll(main);
         details.removeAll(main);
     }

@@ -140,7 +140,11 @@ public final class RunReport {
     }
 
     private ImmutableList<Section> sectionsInOrder(ReportMetrics metrics) {
-        ReportSections own = new ReportSections(result, command.sections(), circumstances.diagram());
+        ReportSections own = new ReportSections(
+                result,
+                command.sections(),
+                circumstances.diagram(),
+                circumstances.edits().orElse(List.of()));
         ImmutableList<Section> drawn = charts.map(RunCharts::sections).orElse(ImmutableList.of());
         ReportChecks checks = new ReportChecks(result);
         ReportTimeline timeline = new ReportTimeline(result);

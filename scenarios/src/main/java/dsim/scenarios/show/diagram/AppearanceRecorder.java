@@ -7,6 +7,7 @@ import dsim.actor.Address;
 import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Sketch;
+import dsim.algorithm.TimedAppearances;
 import dsim.algorithms.lab.Terms;
 import dsim.document.Table;
 import dsim.reports.print.PlainText;
@@ -126,6 +127,24 @@ final class AppearanceRecorder {
 
     private <C extends Record> void add(AlgorithmDefinition<C, ?, ?> algorithm, Scenario scenario) {
         sources.add(algorithm.appearances(scenario.deployment(algorithm)));
+    }
+
+    /// Returns an event that stands for the next change that time alone brings about, up to an instant.
+    Optional<TraceEvent> tickUntil(long nanos) {
+        long next = Long.MAX_VALUE;
+        for (Object source : sources) {
+            if (source instanceof TimedAppearances timed) {
+                next = Math.min(next, timed.nextChangeNanos().orElse(Long.MAX_VALUE));
+            }
+        }
+        return next <= nanos
+                ? Optional.of(new TraceEvent().set(TraceEvent.Kind.TIMER, next, TraceEvent.noNode(), ""))
+                : Optional.empty();
+    }
+
+    /// Records how the picture changes without an event, up to an instant.
+    void advanceTo(long nanos) {
+        tickUntil(nanos).ifPresent(tick -> on(tick, "", Optional.empty()));
     }
 
     /// Records how an event changes the picture.

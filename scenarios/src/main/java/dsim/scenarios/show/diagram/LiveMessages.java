@@ -4,8 +4,11 @@ import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
 import dsim.actor.Address;
+import dsim.actor.DisconnectReason;
+import dsim.network.DropReason;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.trace.Call;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -21,14 +24,19 @@ import java.util.Set;
 /// Matches the arrivals of a live run with its sends. Afterwards, the events look like simulated ones: all events of a
 /// message have the same id and content, and name the sending node.
 ///
-/// No id travels through the sockets, and over TCP the receiver may see only the caller's temporary port. So an arrival
+/// No id travels through the sockets. Over TCP, the host knows the [Call] of each event, so an arrival is matched with
+/// a
+/// message of its own connection.
+///
+/// Datagrams have no call, and recordings of 0.23.0 and earlier lack the ports that identify a call. There, an arrival
 /// is matched with the oldest equal message that is on its way to the receiver. If there is none, it is matched with
 /// the oldest message of its type, because a wire format may round or omit fields.
 ///
 /// A call ends when the caller closes its connection. From then on, no reply can arrive. Neither can a request that has
 /// been answered. So a message that has missed its arrival does not take the arrival of a later call.
 ///
-/// Known limits: messages of one type that travel to one receiver at the same time may swap their senders, even if one
+/// Known limits without calls: messages of one type that travel to one receiver at the same time may swap their
+/// senders, even if one
 /// of them comes from another program. And if a server takes a new connection for a request, before the client has sent
 /// one, the arrival and the send stay unmatched.
 public final class LiveMessages {
@@ -40,7 +48,12 @@ public final class LiveMessages {
     ///
     /// @param isReply whether it was sent to an address that no local node listens at, such as a caller's temporary
     ///     port
-    private record Sent(long id, Address from, Object message, boolean isReply) {}
+    private record Sent(long id, Address from, Object message, boolean isReply) {
+
+        static Sent of(TraceEvent send) {
+            return new Sent(send.message(), send.node(), send.subject(), false);
+        }
+    }
 
     private record Connection(Address node, Address peer) {}
 
@@ -64,6 +77,8 @@ public final class LiveMessages {
 
     /// For each node that has been down, the id of the last message that was sent before it started.
     private final Map<Address, Long> downUntil = new HashMap<>();
+
+    private final CallMessages ofCalls = new CallMessages();
 
     private List<Group> groups = List.of();
 
@@ -96,6 +111,63 @@ public final class LiveMessages {
 
     /// Returns the next event with its message's id and content, and with a node in place of its temporary port.
     TraceEvent resolve(TraceEvent event) {
+        return event.call().map(call -> resolveIn(call, event)).orElseGet(() -> resolveByContent(event));
+    }
+
+    private TraceEvent resolveIn(Call call, TraceEvent event) {
+        Sent own = new Sent(event.message(), event.node(), event.subject(), false);
+        Address peer = call.caller().orElse(event.peer());
+        return switch (event.kind()) {
+            case SEND -> {
+                lastSent = own;
+                TraceEvent send = with(event, event.node(), peer, own);
+                ofCalls.add(call, send);
+                yield send;
+            }
+            case DELIVER -> {
+                Optional<TraceEvent> send = ofCalls.take(call, event.subject().getClass());
+                yield with(event, event.node(), peer, send.map(Sent::of).orElse(own));
+            }
+            case DROP ->
+                lastSent.from().equals(event.node()) && lastSent.message().equals(event.subject())
+                        ? with(event, event.node(), peer, Sent.of(ofCalls.takeLastFrom(call)))
+                        : droppedOnArrival(call, event);
+            default -> with(event, event.node(), peer, own);
+        };
+    }
+
+    /// The node of a drop is the sender. Its receiver has only bytes, which belong to the oldest message on its way.
+    private TraceEvent droppedOnArrival(Call call, TraceEvent drop) {
+        Address sender = call.caller().orElse(drop.node());
+        Sent unknown = new Sent(drop.message(), sender, call.lateMessage().orElse(drop.subject()), false);
+        return with(
+                drop,
+                sender,
+                drop.peer(),
+                ofCalls.take(call, Object.class).map(Sent::of).orElse(unknown));
+    }
+
+    /// Returns a drop for each message that has waited for a connection, if the event says that the peer has refused
+    /// it.
+    List<TraceEvent> refusedBy(TraceEvent event) {
+        if (event.call().isEmpty() || event.subject() != DisconnectReason.REFUSED) {
+            return List.of();
+        }
+        return ofCalls.takeAllFrom(event.call().get()).stream()
+                .map(send -> event.copy()
+                        .set(
+                                TraceEvent.Kind.DROP,
+                                event.timeNanos(),
+                                send.node(),
+                                send.peer(),
+                                send.subject(),
+                                send.message(),
+                                send.bytes(),
+                                DropReason.DOWN.toString()))
+                .toList();
+    }
+
+    private TraceEvent resolveByContent(TraceEvent event) {
         Connection connection = new Connection(event.node(), event.peer());
         Address peer = callers.getOrDefault(connection, event.peer());
         Address node = event.node();

@@ -98,9 +98,19 @@ public final class Moment implements GroupPicture {
             return;
         }
         lastEventNanos = event.timeNanos();
+        appearances.tickUntil(lastEventNanos).ifPresent(this::changeLooks);
         if (node != null) {
             update(node, resolved);
         }
+        changeLooks(event);
+    }
+
+    /// Lets the looks follow the time that has passed since the last event. Call it after the run.
+    void finish() {
+        appearances.tickUntil(nanos).ifPresent(this::changeLooks);
+    }
+
+    private void changeLooks(TraceEvent event) {
         for (Map.Entry<Address, Appearance> change : appearances.changesOf(event)) {
             Node changed = nodes.get(change.getKey().host());
             if (changed != null) {

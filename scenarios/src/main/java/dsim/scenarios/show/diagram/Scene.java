@@ -2,6 +2,7 @@ package dsim.scenarios.show.diagram;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.algorithms.lab.Terms;
@@ -53,6 +54,9 @@ final class Scene {
     private final Map<String, String> shownNames = new HashMap<>();
     private final boolean hasPrograms;
 
+    /// The positions of the rows that belong to other processes.
+    private final List<Integer> elsewhere;
+
     /// Whether the links come from the scenario. Otherwise they are an overlay, in which the player looks for rumours.
     private final boolean hasTopology;
 
@@ -64,6 +68,11 @@ final class Scene {
         Terms terms = Labs.termsOf(result.scenario());
         result.scenario().nodes().limit(NODES_MAX).forEach(node -> shownNames.put(node.host(), terms.nameOf(node)));
         this.hasPrograms = result.scenario().hasPrograms();
+        Set<String> planned = result.scenario().nodes().map(Address::host).collect(ImmutableSet.toImmutableSet());
+        this.elsewhere = IntStream.range(0, names.all.size())
+                .filter(row -> recorded.isElsewhere(names.all.get(row), planned))
+                .boxed()
+                .toList();
         this.hasTopology = result.scenario().network().topology() != Topology.Shape.COMPLETE;
         this.nodes = names.all.subList(0, Math.min(NODES_MAX, names.all.size()));
         this.layout = new StageLayout(nodes, systems(result), NodeStyles.turns(recorded.appearances, names), result);
@@ -161,6 +170,7 @@ final class Scene {
                                 .map(Scene::json)
                                 .toList())
                 .put("shownNames", Lists.transform(nodes, node -> shownNames.getOrDefault(node, node)))
+                .put("elsewhere", elsewhere)
                 .put("width", Math.round(1000 * layout.width()))
                 .put("ring", layout.hasRing() ? json(layout.middle()) : List.of())
                 .put("links", layout.links())

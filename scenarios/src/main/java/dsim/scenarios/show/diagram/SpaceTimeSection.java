@@ -38,6 +38,7 @@ final class SpaceTimeSection {
         this.recorded = recorded;
         this.events = recorded.events;
         this.result = result;
+        recorded.appearances.advanceTo(result.virtualNanos());
         this.nodeNames = new NodeNames(recorded, result.scenario());
     }
 
