@@ -47,6 +47,9 @@ record LabField(Input input) {
         }
         List<String> values =
                 mayRepeat() ? Splitter.on(';').trimResults().omitEmptyStrings().splitToList(text) : List.of(text);
+        if (input.places() instanceof Places.Clocks && values.stream().noneMatch(value -> value.contains("="))) {
+            return List.of(new Edit.Given(input.option(), String.join(",", values))); // one list has all clocks
+        }
         return values.stream()
                 .map(value -> new Edit.Given(input.option(), value))
                 .toList();

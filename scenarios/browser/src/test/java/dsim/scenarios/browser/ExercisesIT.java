@@ -10,7 +10,6 @@ import dsim.algorithms.lab.Input;
 import dsim.algorithms.lab.Lab;
 import dsim.scenarios.registry.Labs;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,16 +56,6 @@ class ExercisesIT extends WithVisitor {
 
     private void apply() {
         visitor.changes("text('.exercise .command')", () -> visitor.click("Apply"));
-    }
-
-    /// Pastes a command into a shell, and checks that it gives the run on the screen.
-    private void assertRepeatsTheRun(String command) throws IOException {
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command + " --json").redirectErrorStream(true);
-        shell.environment().merge("PATH", Path.of("target").toAbsolutePath().toString(), (old, own) -> own + ":" + old);
-        String report = new String(
-                shell.directory(directory.toFile()).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertTrue(report.contains('"' + visitor.read(DIGEST) + '"'), command + "\n" + report);
     }
 
     @ParameterizedTest
@@ -129,8 +118,8 @@ class ExercisesIT extends WithVisitor {
 
         assertTrue(visitor.read(ANSWER).contains(percent), visitor.read(ANSWER));
         assertEquals(0, visitor.number("scrollY"));
-        assertRepeatsTheRun("dsim run arbitrage --script " + file.getFileName());
-        assertRepeatsTheRun(visitor.read("text('.exercise .command')"));
+        visitor.assertRepeatsTheRun("dsim run arbitrage --script " + file.getFileName());
+        visitor.assertRepeatsTheRun(visitor.read("text('.exercise .command')"));
     }
 
     @Test
@@ -187,7 +176,7 @@ class ExercisesIT extends WithVisitor {
 
         visitor.changes(DIGEST, () -> visitor.type("[name=fault]", fault + Keys.ENTER));
 
-        assertRepeatsTheRun(visitor.read(COMMAND));
+        visitor.assertRepeatsTheRun(visitor.read(COMMAND));
     }
 
     @Test
@@ -197,7 +186,7 @@ class ExercisesIT extends WithVisitor {
 
         visitor.changes(DIGEST, () -> visitor.type(field("--answer-within"), "700ms" + Keys.ENTER));
         assertTrue(visitor.read("$('details textarea').value").contains("crash: student5"));
-        assertRepeatsTheRun(visitor.read(COMMAND));
+        visitor.assertRepeatsTheRun(visitor.read(COMMAND));
 
         visitor.changes(DIGEST, () -> visitor.type(field("--nodes"), "3" + Keys.ENTER));
         assertFalse(visitor.read("$('details textarea').value").contains("crash: student5"));
@@ -211,7 +200,7 @@ class ExercisesIT extends WithVisitor {
 
         visitor.changes(DIGEST, () -> visitor.type("[name=fault]", "{at: 1500ms, crash: p5}" + Keys.ENTER));
 
-        assertRepeatsTheRun(visitor.read(COMMAND));
+        visitor.assertRepeatsTheRun(visitor.read(COMMAND));
     }
 
     @Test
@@ -255,17 +244,34 @@ class ExercisesIT extends WithVisitor {
     }
 
     @Test
+    void semicolonsMaySeparateTheClocksOfBerkeley() throws IOException, InterruptedException {
+        openLab("berkeley-lab");
+        visitor.type(field("--clock"), "3:00; 3:25; 2:50");
+
+        apply();
+
+        assertTrue(visitor.read(ANSWER).contains("3:05"), visitor.read(ANSWER));
+    }
+
+    @Test
+    void anErrorSaysWhatToTypeInsteadOfACommand() throws IOException, InterruptedException {
+        openLab("gcd-greetings");
+
+        visitor.type(field("--crash"), "m1" + Keys.ENTER);
+
+        visitor.sees("text('.says').includes('m1@5s under --crash') && !text('.says').includes('dsim')");
+    }
+
+    @Test
     void theCommandOfAShrunkFailureFollowsItsSeedAndItsNodes() throws IOException, InterruptedException {
         visitor.open("hunt bully-bug-old-leader --live");
-        visitor.visit(
-                directory.resolve("hunt-bully-bug-old-leader-18.html").toUri().toString());
 
         visitor.changes(DIGEST, () -> visitor.click("Next seed"));
-        assertRepeatsTheRun(visitor.read(COMMAND));
+        visitor.assertRepeatsTheRun(visitor.read(COMMAND));
 
         visitor.changes(DIGEST, () -> visitor.type("[name=count]", "6" + Keys.ENTER));
         assertTrue(visitor.read("text('h1')").contains("6 nodes"));
-        assertRepeatsTheRun(visitor.read(COMMAND));
+        visitor.assertRepeatsTheRun(visitor.read(COMMAND));
     }
 
     @Test
@@ -274,12 +280,12 @@ class ExercisesIT extends WithVisitor {
 
         visitor.changes(DIGEST, () -> visitor.click("Next seed"));
         visitor.changes(DIGEST, () -> visitor.type("[name=loss]", "20" + Keys.ENTER));
-        assertRepeatsTheRun(visitor.read(COMMAND));
+        visitor.assertRepeatsTheRun(visitor.read(COMMAND));
 
         visitor.changes(DIGEST, () -> visitor.type("[name=fault]", "{at: 12s, crash: p2}" + Keys.ENTER));
-        assertRepeatsTheRun(visitor.read(COMMAND));
+        visitor.assertRepeatsTheRun(visitor.read(COMMAND));
 
         visitor.changes(DIGEST, () -> visitor.click("crash: p3"));
-        assertRepeatsTheRun(visitor.read(COMMAND));
+        visitor.assertRepeatsTheRun(visitor.read(COMMAND));
     }
 }

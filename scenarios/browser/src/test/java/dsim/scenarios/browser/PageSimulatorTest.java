@@ -1,12 +1,14 @@
 package dsim.scenarios.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dsim.algorithms.bully.Bully;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class PageSimulatorTest {
 
@@ -85,6 +89,86 @@ class PageSimulatorTest {
 
         assertEquals("15s", field("chaos.to", edited));
         assertEquals(chaos.contains("storm"), field("faults", edited).contains("added: true"));
+    }
+
+    private static final String UNPROBED = """
+            stop: {when: quiescent}
+            nodes: {p: {run: bully, count: 4, params: {initial-leader: highest, probe-every: never}}}
+            expect: [{finally: leader-agreed}]
+            """;
+
+    /// The settings in the result of an edit, as the page passes them on.
+    private static String settings(String edited) {
+        return new ObjectMapper()
+                .readTree(edited).get("settings").properties().stream()
+                        .map(each -> each.getKey() + "=" + each.getValue().asString())
+                        .collect(Collectors.joining("\n"));
+    }
+
+    private static JsonNode run(String yaml, String settings) {
+        return new ObjectMapper()
+                .readTree(PageSimulator.run("test", yaml, settings, "")
+                        .lines()
+                        .findFirst()
+                        .orElseThrow());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"p4, {when: quiescent}, true", "p4, {at: 6s}, true", "p2, {when: quiescent}, false"})
+    void onlyTheCrashOfALeaderThatNobodyProbesGetsAnElection(String node, String stop, boolean elects) {
+        String yaml = UNPROBED.replace("{when: quiescent}", stop);
+
+        String added = settings(PageSimulator.edit("test", yaml, yaml, "faults+", "{at: 5s, crash: " + node + "}"));
+        JsonNode result = run(yaml, added);
+        String removed = settings(PageSimulator.edit("test", result.get("text").asString(), yaml, "faults-", "0"));
+
+        assertEquals(elects, added.contains("{at: 6s, do: elect, node: p1"), added);
+        assertEquals("pass", result.get("outcome").asString());
+        assertEquals(elects ? "faults=[]\nworkload=" : "faults=[]", removed);
+    }
+
+    @Test
+    void otherNodesKeepTheRemovalsAndTheAddedFaultsThatFit() {
+        String yaml = SCENARIO.replace("crash: p3", "crash: {last: p}").replace("count: 3", "count: 5");
+        String before = "faults=[{at: 1s, crash: p5}, {at: 2s, restart: p5}, {at: 7s, crash: p4}, {at: 8s, crash: p2}]";
+
+        String refitted = PageSimulator.refit("test", yaml, before, before + "\nnodes.p.count=3", "");
+
+        assertEquals(
+                "nodes.p.count=3\nfaults=[{at: 1s, crash: p3}, {at: 2s, restart: p3}, {at: 8s, crash: p2}]",
+                settings(refitted));
+        assertEquals(
+                "{at: 7s, crash: p4}",
+                new ObjectMapper().readTree(refitted).at("/dropped/0").asString());
+    }
+
+    @Test
+    void commentsStayAtTheirLinesAndAHashInAStringIsNoComment() {
+        String yaml = """
+                # top
+                seed: 1  # lucky
+                stop: {at: 9s}
+                nodes:
+                  # the group
+                  p: {run: bully, count: 3}
+                expect:
+                  - {finally: leader-agreed, says: "we are #1"}
+                # end
+                """;
+
+        List<String> lines = run(yaml, "seed=7").get("text").asString().lines().toList();
+
+        assertEquals(List.of("# top", "seed: 7  # lucky"), lines.subList(0, 2));
+        assertEquals("# end", lines.getLast());
+        assertEquals(5, lines.stream().filter(line -> line.contains("#")).count(), lines.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nodes.p.count=0", "nodes.p.count=3,4", "network.loss=1%,2%"})
+    void anErrorOffersNoCommand(String setting) {
+        String error = run(SCENARIO, setting).get("error").asString();
+
+        assertFalse(error.matches("(?s).*(dsim |--set|sweep).*"), error);
     }
 
     private static String field(String name, String json) {

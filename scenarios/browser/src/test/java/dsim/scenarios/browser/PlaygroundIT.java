@@ -153,7 +153,7 @@ class PlaygroundIT extends WithVisitor {
 
             assertEquals(printable.toString().strip(), visitor.read("$('" + field + "').value"));
         }
-        visitor.read("sessionStorage.clear()"); // the draft would outlast this test
+        visitor.read("localStorage.clear()"); // the draft would outlast this test
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,10 +22,13 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.interactions.PointerInput;
+import org.openqa.selenium.interactions.Sequence;
 import org.openqa.selenium.interactions.WheelInput;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
@@ -44,7 +48,7 @@ final class Visitor implements AutoCloseable {
         const drawn = () => diagrams[0].player.drawn(), visible = () => diagrams[0].visible();
         """;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("patience", 180));
 
     private final ChromeDriver browser;
     private final Path directory;
@@ -110,6 +114,16 @@ final class Visitor implements AutoCloseable {
         return page;
     }
 
+    /// Pastes a command into a shell, and checks that it gives the run on the screen.
+    void assertRepeatsTheRun(String command) throws IOException {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command + " --json").redirectErrorStream(true);
+        shell.environment().merge("PATH", Path.of("target").toAbsolutePath().toString(), (old, own) -> own + ":" + old);
+        String report = new String(
+                shell.directory(directory.toFile()).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertTrue(report.contains('"' + read(DIGEST) + '"'), command + "\n" + report);
+    }
+
     /// What the command that has run last has printed.
     String printed() throws IOException {
         return Files.readString(directory.resolve("output.txt"));
@@ -124,6 +138,28 @@ final class Visitor implements AutoCloseable {
     /// Opens an address in the present tab, as if it were pasted there.
     void paste(String address) {
         browser.get(address);
+    }
+
+    /// Closes the tab, and opens an address in a new one.
+    void reopen(String address) {
+        String old = browser.getWindowHandle();
+        String next = browser.switchTo().newWindow(WindowType.TAB).getWindowHandle();
+        browser.switchTo().window(old).close();
+        browser.switchTo().window(next);
+        resize(1280);
+        visit(address);
+    }
+
+    /// Moves a finger upwards from a point of the window.
+    void swipeUp(int x, int y) {
+        PointerInput finger = new PointerInput(PointerInput.Kind.TOUCH, "finger");
+        Sequence swipe = new Sequence(finger, 0)
+                .addAction(finger.createPointerMove(Duration.ZERO, PointerInput.Origin.viewport(), x, y))
+                .addAction(finger.createPointerDown(0));
+        for (int up = 20; up <= 200; up += 20) {
+            swipe.addAction(finger.createPointerMove(Duration.ofMillis(20), PointerInput.Origin.viewport(), x, y - up));
+        }
+        browser.perform(List.of(swipe.addAction(finger.createPointerUp(0))));
     }
 
     void reload() {

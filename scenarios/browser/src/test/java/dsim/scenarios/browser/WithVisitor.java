@@ -29,10 +29,10 @@ abstract class WithVisitor {
         visitor = new Visitor(temporary);
     }
 
-    /// The tests share a tab, in which a draft would stay.
+    /// The tests share a tab, in which drafts and work would stay.
     @AfterEach
     void forgetDrafts() {
-        visitor.read("location.protocol === 'file:' && sessionStorage.clear()");
+        visitor.read("location.protocol === 'file:' && localStorage.clear()");
     }
 
     @AfterEach

@@ -87,9 +87,9 @@ public final class RunCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         RunArguments arguments = read();
         RunSession session = new RunSession(console, arguments);
-        files.check(
-                console,
+        files.embed(
                 live.program(console, arguments.reading(), arguments.request().changes()));
+        files.check(console);
         try (RunWatchers watchers = new RunWatchers(console, files, story, arguments.scenario(), /* isLive= */ false)) {
             RunSession.Outcome outcome = session.run(watchers);
             return new RunPresenter(console, arguments, watchers).present(outcome);

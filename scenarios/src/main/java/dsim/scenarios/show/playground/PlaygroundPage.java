@@ -157,7 +157,7 @@ public final class PlaygroundPage {
         return new PageProgram(
                 own("live.css"),
                 element.append("</div>\n").toString(),
-                SpaceTimePage.compact(own("drafts.js") + own("fields.js") + own("live.js")));
+                SpaceTimePage.compact(own("storage.js") + own("work.js") + own("fields.js") + own("live.js")));
     }
 
     private byte[] content(String file) {

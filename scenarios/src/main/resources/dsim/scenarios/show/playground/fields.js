@@ -12,7 +12,7 @@ function labFields(parent, drafts, apply) {
 
   const keyOf = field => `${run.name} ${field.option}`;
   const applied = field => run.settings[field.option] ?? '';
-  const keep = (field, text) => drafts.keep(keyOf(field), text, valueOf(field, text) === applied(field));
+  const keep = (field, text) => drafts.keep(keyOf(field), valueOf(field, text) === applied(field) ? undefined : text);
 
   /** Makes room for the value of a field, or for its example. */
   function widen(input) {
@@ -61,7 +61,7 @@ function labFields(parent, drafts, apply) {
   }
 
   /**
-   * The settings after a change. The reader's faults stay, unless a field replaces the nodes or sets faults itself. Of two ways to set the
+   * The settings after a change. The faults that the reader has added stay, unless a field replaces the nodes or sets faults itself. Of two ways to set the
    * number of nodes, the later one wins.
    */
   function combine(settings, values) {

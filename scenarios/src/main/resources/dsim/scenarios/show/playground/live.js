@@ -10,7 +10,8 @@
   let written; // the report that dsim has written; it may explain more than the simulator in the page can
   let wanted; // the scenario that the reader has chosen last, until it has run
   const steps = []; // each a scenario that was run: its name and base text, the reader's settings, and the resulting text and seed
-  const drafts = storedDrafts('texts'), fieldDrafts = storedDrafts('fields'); // the texts are stored by their scenarios
+  const drafts = storedMap('texts'), fieldDrafts = storedMap('fields'); // the texts are stored by their scenarios
+  const laterKeys = storedMap('settings after drafts'); // for each draft, the keys of the values that the reader has set in fields since
 
   // ---- what the reader sees
 
@@ -28,6 +29,7 @@
   const group = make('select', sizes, {name: 'group', title: 'Group of nodes', onchange: () => count.value = group.selectedOptions[0].dataset.size});
   const undo = button(tools, 'Undo', 'the run before this change', () => go(at - 1));
   const redo = button(tools, 'Redo', 'the run after this change', () => go(at + 1));
+  const work = storedWork(tools, scenario => scenarios[scenario], state => next(() => execute(state)));
   button(tools, 'Save scenario', 'a file that dsim run accepts', save);
   button(tools, 'Copy link', 'leads to this run and this moment', copyLink);
   const running = make('span', document.createElement('div'), {className: 'running', ariaLive: 'off'}), progress = make('span', running);
@@ -45,7 +47,7 @@
     const typed = fault.value;
     next(async () => await changeFaults('faults+', typed.trim(), complainAboutFault) && fault.value === typed && keepFault(fault.value = ''));
   }});
-  const keepFault = typed => fieldDrafts.keep('fault', typed, !typed);
+  const keepFault = typed => fieldDrafts.keep('fault', typed || undefined);
   const fault = make('input', addition, {name: 'fault', value: fieldDrafts.get('fault') ?? '', oninput: () => keepFault(fault.value)});
   fault.setAttribute('aria-label', 'A new fault');
   make('button', addition, {textContent: 'Add fault'});
@@ -104,8 +106,21 @@
 
   /** Keeps a text as the draft of the present scenario. The text of the present run is no draft. */
   function keepDraft(yaml) {
-    drafts.keep(name, yaml, yaml === steps[at].text);
+    const isDraft = yaml !== steps[at].text;
+    const mentions = (whole, key) => String(whole.split('\n').filter(line => line.includes(key.replace(/^--|.*\./, '') + ':')));
+    const untouched = laterKeys.get(name)?.filter(key => mentions(yaml, key) === mentions(drafts.get(name) ?? '', key));
+    laterKeys.keep(name, isDraft ? untouched : undefined);
+    drafts.keep(name, isDraft ? yaml : undefined);
     listDrafts();
+  }
+
+  /** The values of the fields that the reader has set while a draft was open. They replace the draft's values, which are older. */
+  function settingsAfterDraft(yaml) {
+    const step = steps[at], values = {...step.settings, seed: step.seed, 'network.loss': step.loss};
+    for (const [each, size] of step.groups) {
+      values[`nodes.${each}.count`] = yaml.split(/[\s{,]/).includes(each + ':') && String(size);
+    }
+    return Object.fromEntries((laterKeys.get(name) ?? []).filter(key => values[key]).map(key => [key, values[key]]));
   }
 
   function listDrafts() {
@@ -197,7 +212,13 @@
     wanted = scenario;
     next(async () => {
       if (wanted !== scenario) return;
-      await execute({name: scenario, base: scenarios[scenario] ?? drafts.get(scenario)});
+      const last = work.of(scenario) ?? steps.slice(0, at + 1).findLast(step => step.name === scenario);
+      const original = {name: scenario, base: scenarios[scenario] ?? drafts.get(scenario)};
+      let error;
+      await execute(last ?? original, {isGiven: true, onError: result => error = result.error});
+      // Another release may have written the page since the work was stored.
+      if (error && last && await execute(original, {isGiven: true})) error = `Your last state of ${scenario} has not run. ${error}`;
+      if (error) complain({error});
       if (wanted === scenario) wanted = undefined;
     });
   }
@@ -209,7 +230,8 @@
       const revised = await call('revise', scenario, yaml, scenarios[scenario] ?? yaml);
       const onError = result => complainAboutText(result, yaml);
       if (revised.error) return onError(revised);
-      await execute({name: scenario, base: revised.text}, {typed: yaml, onError});
+      const settings = scenario === name ? settingsAfterDraft(yaml) : {};
+      await execute({name: scenario, base: revised.text, settings}, {typed: yaml, onError});
     });
   }
 
@@ -221,11 +243,12 @@
    *
    * @param step the position of the run among the steps, if it was run before
    * @param address the link that has asked for the run
+   * @param isGiven whether the reader only opens the state, and has not made it just now
    * @param typed the draft from which the text comes
    */
-  async function execute({name: scenario, base, settings = {}}, {step, address, typed = base, onError = complain} = {}) {
+  async function execute({name: scenario, base, settings = {}}, {step, address, isGiven = false, typed, onError = complain} = {}) {
     const source = sourceOf(scenario, base);
-    const lines = Object.entries(settings).map(setting => setting.join('=')).join('\n');
+    const lines = linesOf(settings);
     const result = await call('run', scenario, base, lines, source);
     if (result.error) {
       onError(result);
@@ -238,7 +261,8 @@
     name = scenario;
     at = step ?? (steps.length = at + 1);
     steps[at] = {name, base, settings, text: result.text, seed: result.seed, loss: result.loss, groups: result.groups};
-    if (drafts.get(name) === typed && !lines) keepDraft(result.text);
+    work.show(steps[at], isGiven);
+    if (drafts.get(name) === (typed ?? result.text)) keepDraft(result.text);
     if (!drafts.has(name) || problem.previousSibling !== belowText) problem.remove();
     fill(text, drafts.get(name) ?? result.text);
     listDrafts();
@@ -254,6 +278,8 @@
     diagram.remember();
     return true;
   }
+
+  const linesOf = settings => Object.entries(settings).map(setting => setting.join('=')).join('\n');
 
   const hasMenu = () => Object.keys(menu).length > 0;
 
@@ -287,12 +313,28 @@
   /** Such as 43 after 42, and su:1234568 after su:1234567. */
   const seedAfter = text => text.replace(/^0x.*|\d*$/i, number => BigInt.asUintN(64, BigInt(number) + 1n));
 
-  /** A field that returns to its first value is no change any more. */
-  function change(values, onError) {
+  /** The settings of the present run with further values. A field that returns to its first value is no change any more. */
+  function settingsWith(values) {
     const original = steps.find(step => step.base === steps[at].base && !Object.keys(step.settings).length);
     const before = new Map(original && [['network.loss', original.loss], ...original.groups.map(([each, size]) => [`nodes.${each}.count`, String(size)])]);
-    const settings = exercise.combine(steps[at].settings, values).filter(([path, value]) => before.get(path) !== value);
-    return execute({...steps[at], settings: Object.fromEntries(settings)}, {onError});
+    return Object.fromEntries(exercise.combine(steps[at].settings, values).filter(([path, value]) => before.get(path) !== value));
+  }
+
+  /** Runs the values of fields. Other nodes or inputs change the scenario's own faults, so the reader's faults are fitted to them. */
+  async function change(values) {
+    const step = steps[at], asked = settingsWith(values);
+    const keys = Object.keys(values).filter(key => key === 'seed' || asked[key] !== step.settings[key]);
+    const needsFitting = step.settings.faults && keys.some(key => key !== 'seed' && key !== 'network.loss');
+    const {settings, dropped, error} = needsFitting
+        ? await call('refit', name, step.base, linesOf(step.settings), linesOf(asked), sourceOf(name, step.base)) : {settings: asked};
+    if (error) complain({error});
+    if (error || !await execute({...step, settings})) return false;
+    if (drafts.has(name)) laterKeys.keep(name, [...new Set([...laterKeys.get(name) ?? [], ...keys])]);
+    if (dropped?.length) {
+      const listed = dropped.slice(0, 3).join(', ') + (dropped.length > 3 ? ` and ${dropped.length - 3} more` : '');
+      make('p', says, {textContent: `This run starts without your faults ${listed}. Undo brings them back.`});
+    }
+    return true;
   }
 
   /** Applies the value of a field, unless it is empty or another scenario has been loaded. Afterwards, the arrow keys step again. */
@@ -305,19 +347,20 @@
   /** Runs the values of a lab's fields. The answer stands at the top of the page. */
   function applyExercise(values) {
     const meant = name;
-    next(async () => {
-      const {faults: own} = steps[at].settings;
-      if (name !== meant || !await change(values)) return;
-      if (own && !steps[at].settings.faults) make('p', says, {textContent: 'This exercise starts without your faults. Undo brings them back.'});
-      scrollTo(0, 0);
-    });
+    next(async () => name === meant && await change(values) && scrollTo(0, 0));
   }
 
   /** Changes the faults of the scenario, and runs it. */
   async function changeFaults(how, value, onError = complain) {
     const edited = await call('edit', name, steps[at].text, steps[at].base, how, value);
     if (edited.error) onError(edited);
-    return !edited.error && change(edited.settings, onError);
+    if (edited.error || !await execute({...steps[at], settings: settingsWith(edited.settings)}, {onError})) return false;
+    if (how === 'faults+' && edited.settings.workload) {
+      make('p', says, {textContent: 'No node probes the leader here, so a survivor is told to start an election 1 s after the crash.'});
+    } else if (Object.keys(edited.settings).some(key => key.endsWith('.probe-after'))) {
+      make('p', says, {textContent: 'No member would notice this crash, so the members now probe their leader.'});
+    }
+    return true;
   }
 
   /** Changes the faults, unless another run has replaced the run in which the reader has clicked. */
@@ -343,7 +386,7 @@
   /** The nodes of the report that stand before and after the diagram. */
   function shownReport() {
     const nodes = [...live.parentNode.childNodes].filter(node => node.tagName !== 'SCRIPT');
-    return [nodes.slice(0, nodes.indexOf(live)), nodes.slice(nodes.indexOf(area) + 1)];
+    return [nodes.slice(0, nodes.indexOf(area)).filter(node => node !== live), nodes.slice(nodes.indexOf(area) + 1)];
   }
 
   /** The same two parts of the report of a run. Without a change, that is the written report. */
@@ -362,7 +405,9 @@
     written ??= shownReport();
     const [before, after] = reportOf(result);
     shownReport().flat().forEach(node => node.remove());
-    live.before(...before);
+    const working = before.findLastIndex(node => node.matches?.('h1, .verdict, .answer')) + 1; // the fields stay beside the answer
+    live.before(...before.slice(0, working));
+    area.before(...before.slice(working));
     area.after(...after);
     document.title = document.querySelector('h1').textContent;
     let differences;
@@ -516,8 +561,8 @@
     const scenario = await scenarioIn(address).catch(() => null);
     let error = '';
     if (!scenario || isCut(address) && !address.has('scenario')) error = 'It is damaged, or was cut short. Ask for the whole link.';
-    else await execute(scenario, {address, onError: result => error = result.error});
-    if (!steps.length) await execute(await scenarioIn(new URLSearchParams()));
+    else await execute(scenario, {address, isGiven: true, onError: result => error = result.error});
+    if (!steps.length) await execute(await scenarioIn(new URLSearchParams()), {isGiven: true});
     if (error) complain({error: `This page does not show the run of the link. ${error}`});
     else if (isCut(address)) complain({error: CUT_LINK});
   }
