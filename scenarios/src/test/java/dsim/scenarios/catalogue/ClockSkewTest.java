@@ -29,6 +29,41 @@ class ClockSkewTest {
             expect: [{always: within-bound}, {always: clocks-within-bound}]
             """;
 
+    /// Without drift and with equal delays, each correction is exact. So only the faults and offsets make a skew.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            100s | ''                                             | 0
+            100s | {at: 21s, clock: {node: a, step: 2s}}          | 2000
+            100s | {at: 21s, clock: {node: server, step: -3s}}    | 3000
+            100s | {at: 21s, clock: {node: a, step: 2s}}, {at: 110s, crash: [a, late]} | 2000
+            0s   | {at: 0s, for: 50s, partition: [[late], [server, a]]} | 0
+            0s   | {at: 0s, for: 50s, partition: [[late], [server, a]]}, {at: 21s, clock: {node: a, step: 2s}} | 2000
+            0s   | {at: 0s, partition: [[late], [server, a]]}     | 7000
+            0s   | {at: 0s, partition: [[late], [server, a]]}, {at: 21s, clock: {node: late, step: -6s}} | 7000
+            """)
+    void countsEachClockFromItsFirstCorrectionAndNeverForgets(String start, String faults, double expectedMillis) {
+        String yaml = """
+                stop: {at: 120s}
+                network: {latency: 5ms}
+                nodes:
+                  server: {run: time-server}
+                  a: {run: cristian, clock: {offset: -20s}, params: {every: 10s}}
+                  late: {run: cristian, start: %s, clock: {offset: 7s}, params: {every: 10s}}
+                faults: [%s]
+                """.formatted(start, faults);
+
+        RunResult result = ScenarioRun.of(new ScenarioReader(AlgorithmRegistry.ofClassPath())
+                .read("late.yaml", yaml)
+                .orThrow());
+
+        assertEquals(
+                expectedMillis,
+                Objects.requireNonNull(result.metrics().get("clock.skew"))
+                        .value()
+                        .orElseThrow(),
+                0.001);
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 5, 50, 60, 10", "2, 10, 100, 30, 14", "10, 10, 200, 100, 40", "1, 101, 0, 10, 100"})
     void reachesItsBoundAndNeverExceedsIt(int least, int most, int driftPpm, int seconds, double expectedMillis) {

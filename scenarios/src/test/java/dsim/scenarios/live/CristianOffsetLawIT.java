@@ -65,6 +65,25 @@ class CristianOffsetLawIT {
         assertLaw(dialect, offsetSeconds, options, rounds);
     }
 
+    /// The server's text looks the same whether its clock or its time zone is ahead.
+    @ParameterizedTest
+    @CsvSource({"text, 330min, 5", "text, -345min, 5", "text, 1h, 5", "text, 70min, 0", "text, 48h, 0", "epoch, 1h, 0"})
+    void givesNoOffsetThatATimeZoneWouldExplain(String dialect, String offset, int exitCode) {
+        Shell shell = Shell.in(directory);
+        try (Running server =
+                shell.start("serve", "clock", "--port", "0", "--dialect", dialect, "--offset=" + offset)) {
+            String line =
+                    "live cristian 127.0.0.1:" + server.port() + " --answer-within 5min --json --dialect " + dialect;
+
+            Shell.Said said = shell.run(line.split(" "));
+
+            assertEquals(exitCode, said.exitCode(), said.out());
+            JsonNode clock = new ObjectMapper().readTree(said.out()).required("clock");
+            assertEquals(exitCode == ExitCode.OK, clock.has("offset"), said.out());
+            assertEquals(exitCode == ExitCode.OK, clock.has("totalCorrection"), said.out());
+        }
+    }
+
     @Test
     void theTableOfALiveRunShowsTheClientsBound() throws IOException {
         Files.writeString(directory.resolve("lab.yaml"), """
@@ -87,10 +106,10 @@ class CristianOffsetLawIT {
     }
 
     private JsonNode assertLaw(String dialect, int offsetSeconds, String options, int rounds) {
-        String serve = "serve clock --port 0 --dialect " + dialect + " --offset " + offsetSeconds + "s";
+        String serve = "serve clock --port 0 --zone UTC --dialect " + dialect + " --offset " + offsetSeconds + "s";
         try (Running server = Shell.in(directory).start(serve.split(" "))) {
             String line = "live cristian 127.0.0.1:" + server.port() + " --dialect " + dialect
-                    + " --answer-within 5min --record run.rec --csv live.csv --json " + options;
+                    + " --zone UTC --answer-within 5min --record run.rec --csv live.csv --json " + options;
             Shell.Said said = rounds == 1 ? Shell.in(directory).run(line.split(" ")) : runRounds(line, rounds);
 
             JsonNode clock = new ObjectMapper().readTree(said.out()).required("clock");

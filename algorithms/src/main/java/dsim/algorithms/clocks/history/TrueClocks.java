@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -73,10 +72,10 @@ public final class TrueClocks {
     /// Nodes that have restarted: their clocks do not count until they are corrected again.
     private final Set<Address> restarted = new HashSet<>();
 
-    /// The number of clocks by the offset of their latest reading.
-    private final NavigableMap<Long, Integer> offsets = new TreeMap<>();
+    /// The spread of the latest readings that count for the metrics.
+    private final Spread spread = new Spread();
 
-    private long skewNanosMax;
+    private final LargestSkew skew = new LargestSkew();
 
     void on(TraceEvent event) {
         if (event.subject() instanceof ClockRead read) {
@@ -84,24 +83,27 @@ public final class TrueClocks {
             hasRestart |= first.containsKey(event.node()) && !running.containsKey(event.node());
             first.putIfAbsent(event.node(), reading);
             running.put(event.node(), reading);
-            read.claim().ifPresent(claim -> references.add(claim.other().host()));
+            read.claim().ifPresent(claim -> {
+                references.add(claim.other().host());
+                skew.onReference(claim.other());
+            });
             if (reading.isTrueTimeKnown() && !restarted.contains(event.node())) {
-                forget(event.node());
                 latest.put(event.node(), reading);
-                offsets.merge(reading.offsetNanos(), 1, Integer::sum);
-                skewNanosMax = Math.max(skewNanosMax, skewNanos());
+                spread.put(event.node(), reading.offsetNanos());
+                skew.onReading(event.node(), reading.offsetNanos());
             }
         } else if (event.subject() instanceof Corrected corrected) {
             restarted.remove(event.node());
             lastCorrection = Optional.of(event.copy());
-            if (firstCorrections.putIfAbsent(event.node(), corrected.by()) == null) {
-                skewNanosMax = 0;
-            } else {
+            skew.onCorrection(event.node());
+            if (firstCorrections.putIfAbsent(event.node(), corrected.by()) != null) {
                 correctedAgain.add(event.node());
             }
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             running.remove(event.node());
-            forget(event.node());
+            latest.remove(event.node());
+            spread.remove(event.node());
+            skew.onCrash(event.node());
             if (firstCorrections.containsKey(event.node())) {
                 restarted.add(event.node());
             }
@@ -148,23 +150,11 @@ public final class TrueClocks {
                 .map(Reading::offsetNanos);
     }
 
-    private void forget(Address node) {
-        Reading last = latest.remove(node);
-        if (last != null) {
-            offsets.computeIfPresent(last.offsetNanos(), (_, clocks) -> clocks > 1 ? clocks - 1 : null);
-        }
-    }
-
     public static Reading reading(TraceEvent event, ClockRead read) {
         return new Reading(
                 event.timeNanos(),
                 Duration.between(TraceEvent.EPOCH, read.clock()).toNanos() - event.timeNanos(),
                 read.claim().map(claim -> (double) claim.bound().toNanos()).orElse(Double.NaN));
-    }
-
-    /// The largest difference between two clocks, by their latest readings.
-    private long skewNanos() {
-        return offsets.isEmpty() ? 0 : offsets.lastKey() - offsets.firstKey();
     }
 
     /// `clock.offset`: the offset of each clock at the end, and the largest absolute one.
@@ -199,15 +189,14 @@ public final class TrueClocks {
                 : Measurement.of(latest.size(), largest.getAsDouble(), parts.buildOrThrow());
     }
 
-    /// `clock.skew`: the largest difference between two clocks since the last one was corrected for the first time, and
-    /// the difference at the end.
+    /// `clock.skew`: the [largest difference][LargestSkew] between two clocks, and the difference at the end.
     public Measurement skew() {
-        return latest.size() < 2
-                ? Measurement.NONE
-                : Measurement.of(
-                        latest.size(),
-                        skewNanosMax / MILLIS,
-                        ImmutableMap.of("largest", skewNanosMax / MILLIS, "end", skewNanos() / MILLIS));
+        double largest = skew.nanos() / MILLIS;
+        if (latest.size() >= 2) {
+            return Measurement.of(
+                    latest.size(), largest, ImmutableMap.of("largest", largest, "end", spread.nanos() / MILLIS));
+        }
+        return largest == 0 ? Measurement.NONE : Measurement.of(2, largest, ImmutableMap.of("largest", largest));
     }
 
     /// Whether the clocks show an exercise's times of day. No clock is near the true time then, so errors against it
