@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ArbitrageCommandsIT {
@@ -94,6 +95,20 @@ class ArbitrageCommandsIT {
         }
 
         Shell.in(directory).run("replay", "flight").assertSays(ExitCode.OK, "found 1");
+    }
+
+    /// One quote forms no cycle.
+    @ParameterizedTest
+    @CsvSource({"32, 0", "33, 5"})
+    void findNothingOnlyIfTheyHaveReadTheWholeFeed(int firstLength, int exitCode) throws Exception {
+        try (DatagramSocket feed = socket();
+                Running detector = detector(feed, " --clock feed --record flight")) {
+            publish(feed, Arrays.copyOf(CAPTURED, firstLength), Arrays.copyOf(CAPTURED, 32));
+
+            detector.records(directory.resolve("flight"), "QuotesReceived")
+                    .stop()
+                    .assertSays(exitCode);
+        }
     }
 
     @Test

@@ -93,6 +93,11 @@ public final class LiveExchange implements AdvisingObserver {
     }
 
     @Override
+    public Optional<String> doubt() {
+        return opportunities.doubt();
+    }
+
+    @Override
     public ImmutableList<String> experiment() {
         return nearestMiss.isDueToFee() ? ImmutableList.of("--latency", "150ms", "--fee", "0%") : ImmutableList.of();
     }
