@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// Refuses the misspelt names in `--set` and `--vary` that leave a valid scenario, so that the compiler cannot see
 /// them. The edits of a saved run are not checked again.
-final class MisspeltNames {
+public final class MisspeltNames {
 
     private static final String ELSE = "else";
 
@@ -29,6 +29,11 @@ final class MisspeltNames {
         }
     }
 
+    /// Whether a problem is an unknown key, as opposed to an invalid or missing value.
+    public static boolean isAboutUnknownName(Diagnostic problem) {
+        return problem.sentence().startsWith("unknown ");
+    }
+
     /// A removal may name any key that could be set, even if the scenario does not have that key.
     private static Optional<Diagnostic> unknownKey(Request request, Edit removal) {
         List<Edit> earlier = request.edits().subList(0, request.edits().indexOf(removal));
@@ -38,7 +43,7 @@ final class MisspeltNames {
             Edit trial = Edit.ofDsim(removal.path() + (isGroup ? ".start" : "") + "=[]");
             return before.with(trial).read().problems().stream()
                     .filter(problem -> trial.contains(problem.place()))
-                    .filter(problem -> isGroup || problem.sentence().startsWith("unknown "))
+                    .filter(problem -> isGroup || isAboutUnknownName(problem))
                     .findFirst();
         }
         return Optional.empty();

@@ -34,6 +34,7 @@ class MisspeltNamesTest {
             run bully-leader-crash --set nodes.p.params.probe-evry=                    | 'probe-every'
             run bully-leader-crash --set faults[0].crahs=                              | 'crash'
             run gossip-lab --set nodes.pear=                                           | 'peer'
+            live bully 127.0.0.1:1 --for 1ms --set ordr=                               | 'order'
             live run bully-leader-crash --set network.los=                             | 'loss'
             """, quoteCharacter = '"')
     void isRefused(String line, String hint) {
