@@ -86,11 +86,6 @@ public record Answer(
         return new Answer(ImmutableList.copyOf(others), evidence, closing);
     }
 
-    /// This answer with an emphasis on some of its sentences. Internal: may change in any release.
-    public Answer with(Emphasis role, List<String> emphasized) {
-        return with(Lists.transform(statements, each -> emphasized.contains(each.text()) ? each.as(role) : each));
-    }
-
     /// Internal: may change in any release.
     @Override
     public ImmutableList<Statement> statements() {

@@ -58,22 +58,17 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
     public Answer answer() {
         Set<PeerId> dead = deaths.dead();
 
-        List<String> sentences = new ArrayList<>();
+        List<Answer> parts = new ArrayList<>();
         if (dead.size() > Deaths.DEATHS_TOLD) {
             List<String> peers = dead.stream().map(PeerId::name).distinct().toList();
-            sentences.add(DeathWords.manyReported(peers));
+            parts.add(Answer.of(DeathWords.manyReported(peers)));
         } else {
-            dead.forEach(peer -> sentences.add(story(peer)));
+            dead.forEach(peer -> parts.add((staysListed(peer) ? Emphasis.PROBLEM : Emphasis.PLAIN).of(story(peer))));
         }
         Set<String> unnoticed = new TreeSet<>(deaths.rejoined());
         dead.forEach(peer -> unnoticed.remove(peer.address().host()));
-        sentences.add(DeathWords.unnoticedRestarts(ImmutableList.copyOf(unnoticed)));
-        Answer answer = Answer.of(sentences.toArray(String[]::new));
-        List<String> problems = dead.stream()
-                .filter(peer -> dead.size() <= Deaths.DEATHS_TOLD && staysListed(peer))
-                .map(this::story)
-                .toList();
-        return problems.isEmpty() ? answer : answer.with(Emphasis.PROBLEM, problems);
+        parts.add(Answer.of(DeathWords.unnoticedRestarts(ImmutableList.copyOf(unnoticed))));
+        return Answer.in(parts);
     }
 
     /// Whether a running seed still lists a dead peer.

@@ -28,8 +28,6 @@ import java.util.stream.IntStream;
 ///   a failure.
 public record Doubts(ImmutableList<Doubt> all) {
 
-    public static final Doubts NONE = new Doubts(ImmutableList.of());
-
     private static final ImmutableSet<Basis> OF_HISTORY =
             ImmutableSet.of(WatchRule.Key.BEGIN, WatchRule.Key.END, WatchRule.Key.FAIL);
 
