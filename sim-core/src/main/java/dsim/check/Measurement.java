@@ -74,7 +74,7 @@ public record Measurement(
 
     /// Returns a state with a doubt in place of these numbers. Internal: may change in any release.
     public Measurement withheld(Doubt reason) {
-        return new Measurement(0, OptionalDouble.empty(), isParted, ImmutableMap.of(), leftOut, Optional.of(reason));
+        return new Measurement(0, OptionalDouble.empty(), false, ImmutableMap.of(), leftOut, Optional.of(reason));
     }
 
     /// Internal: may change in any release.

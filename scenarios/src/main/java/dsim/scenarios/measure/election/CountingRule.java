@@ -3,10 +3,10 @@ package dsim.scenarios.measure.election;
 import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.SharedAggregates;
-import dsim.algorithms.election.history.ElectionMessages;
 import dsim.algorithms.election.history.ElectionVerbs;
 import dsim.algorithms.election.history.UncountedMessages;
 import dsim.check.Metric;
+import dsim.scenarios.program.check.ProgramAlgorithm;
 import dsim.trace.MessageTypes;
 import dsim.trace.Routine;
 import dsim.trace.TraceEvent;
@@ -49,7 +49,9 @@ enum CountingRule {
                         new Aggregate<>(electors.metric().orElseThrow().metric()));
                 yield new Judge(
                         new RaisesMetric(metric),
-                        metric instanceof ElectionMessages own ? own.uncounted() : new UncountedMessages());
+                        electors.hasPrograms()
+                                ? shared.of(new Aggregate<>(ProgramAlgorithm::uncountedMessages))
+                                : new UncountedMessages());
             }
             case VOTES ->
                 new Judge(send -> MessageTypes.nameOf(send.subject()).contains("Vote"), new UncountedMessages());

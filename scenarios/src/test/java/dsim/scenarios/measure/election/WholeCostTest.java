@@ -163,7 +163,7 @@ class WholeCostTest {
         JsonNode run = json("run lab.yaml", VACUOUS);
         JsonNode study = study(live, VACUOUS);
 
-        assertFalse(run.at("/metrics/election.messages/value").isNumber(), run::toString);
+        assertTrue(run.at("/metrics/election.messages").isNull(), run::toString);
         assertTrue(study.at("/sizes/0/messages").isNull(), study::toString);
         assertTrue(study.at("/runs/0/messages").isNull(), study::toString);
         assertTrue(study.get("answer").toString().contains(type), study::toString);
