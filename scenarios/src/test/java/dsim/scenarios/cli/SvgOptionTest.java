@@ -153,11 +153,17 @@ class SvgOptionTest {
     }
 
     @Test
-    void givesEachElectionOneEntryInTheLegend() throws Exception {
+    void givesEachFormulaOneEntryInTheLegend() throws Exception {
         dsim("measure elections --sizes 4,5 --svg cost.svg");
 
-        assertThat(texts("cost.svg").subList(1, 5))
-                .containsExactly("Bully: m² + m", "ring: 2m + 1", "Chang–Roberts: 3m − 1", "10");
+        assertThat(texts("cost.svg").subList(1, 7))
+                .containsExactly(
+                        "Bully: m² + m",
+                        "Bully, best case: m + 1",
+                        "ring: 2m + 1",
+                        "Chang–Roberts: 3m − 1",
+                        "Chang–Roberts, best case: 2m",
+                        "10");
     }
 
     /// `-Dgolden.renew=true` updates the picture.
