@@ -64,8 +64,9 @@ class LiveFiguresIT {
     @Test
     void drawsTheCorrectionOfAClientAndOneLaneForItsCalls() throws IOException {
         Shell.Said client;
-        try (Running server = shell.start(words("serve clock --port 0 --offset 1h --svg server.svg"))) {
-            client = shell.run(words("live cristian 127.0.0.1:" + server.port() + " --json --svg client.svg"));
+        try (Running server = shell.start(words("serve clock --port 0 --offset 1h --zone UTC --svg server.svg"))) {
+            client = shell.run(
+                    words("live cristian 127.0.0.1:" + server.port() + " --zone UTC --json --svg client.svg"));
         }
 
         client.assertSays(ExitCode.OK);
