@@ -42,11 +42,9 @@ import tools.jackson.databind.ObjectMapper;
 @Tag("proof")
 class LiveArrowsLawIT {
 
-    /// The types that may arrive although no node has sent them. Dropped bytes are a string.
-    private static final Map<String, Set<String>> UNSENT_TYPES = Map.of(
-            "bitcoin", Set.of("Receiving"),
-            "gcd", Set.of("Reply"),
-            "cristian", Set.of("TimeRequest", "TimeReply"));
+    /// The types that may arrive although no node has sent them. Dropped bytes have the type `Bytes`.
+    private static final Map<String, Set<String>> UNSENT_TYPES =
+            Map.of("bitcoin", Set.of("Receiving"), "gcd", Set.of("Reply"));
 
     private static final Pattern EVENT = Pattern.compile("send (\\S+)->(\\S+) (\\w+)(#\\d+)?");
     private static final int INSTANTS = 4;
@@ -111,7 +109,7 @@ class LiveArrowsLawIT {
                     .stop();
         }
 
-        List<Arrow> arrows = assertLaw(Set.of("TimeRequest", "TimeReply"));
+        List<Arrow> arrows = assertLaw(Set.of());
 
         List<Long> roundEnds = arrows.stream()
                 .filter(arrow -> arrow.to().equals("phone"))
@@ -142,7 +140,7 @@ class LiveArrowsLawIT {
             assertTrue(
                     isBetweenNodes
                             || unsentTypes.contains(arrow.type())
-                            || arrow.type().equals("String"),
+                            || arrow.type().equals("Bytes"),
                     arrow.toString());
         }
         assertEquals(types(arrows.stream()), typesOnPage("live.html"));
