@@ -266,7 +266,7 @@ class ExercisesIT extends WithVisitor {
     void theCommandOfAShrunkFailureFollowsItsSeedAndItsNodes() throws IOException, InterruptedException {
         visitor.open("hunt bully-bug-old-leader --live");
 
-        visitor.changes(DIGEST, () -> visitor.click("Next seed"));
+        visitor.changes("text('h1')", () -> visitor.click("Next seed")); // the report of the search has no digest
         visitor.assertRepeatsTheRun(visitor.read(COMMAND));
 
         visitor.changes(DIGEST, () -> visitor.type("[name=count]", "6" + Keys.ENTER));
