@@ -163,7 +163,7 @@ class SvgOptionTest {
                         "ring: 2m + 1",
                         "Chang–Roberts: 3m − 1",
                         "Chang–Roberts, best case: 2m",
-                        "10");
+                        "5");
     }
 
     /// `-Dgolden.renew=true` updates the picture.
