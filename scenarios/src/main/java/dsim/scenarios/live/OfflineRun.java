@@ -2,7 +2,9 @@ package dsim.scenarios.live;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.algorithm.LiveObserver;
 import dsim.algorithm.MessageFile;
+import dsim.algorithm.advice.AdvisingObserver;
 import dsim.scenarios.live.judge.UntestedChecks;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
@@ -26,11 +28,19 @@ public final class OfflineRun {
     /// Runs a scenario.
     ///
     /// @param node the node that receives the messages
-    public static <M> RunResult of(Scenario scenario, Address node, MessageFile<M> file, TraceSink... sinks) {
+    public static <M> RunResult of(
+            Scenario scenario, Address node, MessageFile<M> file, LiveObserver observer, TraceSink... sinks) {
         ImmutableList<PlannedAction> messages = file.arrivals().stream()
                 .map(arrival -> new PlannedAction(
                         Duration.between(file.origin(), arrival.at()), arrival.message(), ImmutableList.of(node)))
                 .collect(ImmutableList.toImmutableList());
-        return UntestedChecks.excuseAll(new SimulatedRun(scenario.withWorkload(messages), sinks).explain());
+        RunResult run = UntestedChecks.excuseAll(new SimulatedRun(scenario.withWorkload(messages), sinks)
+                .listener(observer)
+                .explain());
+        if (observer instanceof AdvisingObserver adviser) {
+            adviser.onUnreadEntries(file.malformed());
+            return run.doubting(adviser.doubts());
+        }
+        return run;
     }
 }

@@ -140,4 +140,15 @@ class OfflineArbitrageTest {
 
         assertEquals("dsim: --clock owm: unknown value 'owm'. Did you mean 'own'?\n", said.err());
     }
+
+    /// A quote is the pair, the price 1.0 as a little-endian float, the time, and 14 bytes of padding. One quote closes
+    /// no cycle.
+    @Test
+    void passesWithoutACycleOnlyIfEveryDatagramWasRead() throws IOException {
+        String datagram = "455552555344" + "0000803f" + "0005c00000000000" + "00".repeat(14);
+
+        assertEquals(ExitCode.OK, offline(datagram + "\n" + datagram).exitCode());
+        assertEquals(
+                ExitCode.VACUOUS, offline(datagram + "\n" + datagram + "0a").exitCode());
+    }
 }

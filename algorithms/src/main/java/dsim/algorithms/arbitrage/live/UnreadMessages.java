@@ -20,6 +20,7 @@ final class UnreadMessages implements TraceSink {
     private final Set<String> feeds = new HashSet<>();
 
     private final Multiset<String> unread = HashMultiset.create();
+    private int inFile;
 
     @Override
     public void on(TraceEvent event) {
@@ -40,7 +41,12 @@ final class UnreadMessages implements TraceSink {
         return colon < 0 ? address : address.substring(0, colon);
     }
 
+    /// Adds the entries of a file of the feed that are no messages.
+    void addFromFile(int entries) {
+        inFile += entries;
+    }
+
     int count() {
-        return feeds.stream().mapToInt(unread::count).sum();
+        return inFile + feeds.stream().mapToInt(unread::count).sum();
     }
 }

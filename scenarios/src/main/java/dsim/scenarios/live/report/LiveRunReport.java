@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.ProgressListener;
 import dsim.algorithm.advice.AdvisingObserver;
-import dsim.check.Basis;
 import dsim.check.Doubt;
 import dsim.check.Verdict;
 import dsim.document.Answer;
@@ -102,14 +101,7 @@ public final class LiveRunReport {
         if (isTruncated) {
             return UntestedChecks.ofBeginning(run);
         }
-        return observer instanceof AdvisingObserver adviser
-                ? run.doubting(
-                        adviser
-                                .doubt()
-                                .map(reason -> new Doubt(Doubt.Kind.MISSING, Basis.Common.WHOLE_RUN, reason, ""))
-                                .stream()
-                                .toList())
-                : run;
+        return observer instanceof Doubt.Source source ? run.doubting(source.doubts()) : run;
     }
 
     /// The circumstances of the run, to which a caller may add its own.
