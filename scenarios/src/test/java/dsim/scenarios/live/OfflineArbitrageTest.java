@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.algorithms.pricefeed.protocol.Layout;
+import dsim.document.Status;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
@@ -149,6 +150,7 @@ class OfflineArbitrageTest {
 
         assertEquals(ExitCode.OK, offline(datagram + "\n" + datagram).exitCode());
         assertEquals(
-                ExitCode.VACUOUS, offline(datagram + "\n" + datagram + "0a").exitCode());
+                ExitCode.of(Status.VACUOUS),
+                offline(datagram + "\n" + datagram + "0a").exitCode());
     }
 }
