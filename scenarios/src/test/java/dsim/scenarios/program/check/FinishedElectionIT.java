@@ -2,6 +2,7 @@ package dsim.scenarios.program.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsim.check.Doubt;
 import dsim.document.Answer;
 import dsim.document.Status;
 import dsim.reports.print.JsonPrinter;
@@ -74,9 +75,10 @@ class FinishedElectionIT {
                         + "}\nexpect: [{finally: leader-agreed}]")
                 .result();
 
-        assertThat(run.outcome()).isNotEqualTo(Status.PASS);
+        assertThat(run.outcome()).isEqualTo(Status.VACUOUS);
+        assertThat(run.doubts().all()).extracting(Doubt::kind).containsExactly(Doubt.Kind.EXIT);
         assertThat(JsonPrinter.print(new RunReport(run).document()))
-                .contains("p2 wins", "with status 0")
+                .contains("p2 wins", "with status 1")
                 .doesNotContain("in agreement", "all programs");
     }
 
