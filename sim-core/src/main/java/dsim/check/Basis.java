@@ -4,6 +4,11 @@ package dsim.check;
 /// own kinds in an enum.
 public interface Basis {
 
+    /// Whether missing evidence of this kind can only raise the numbers that rest on it, as with a count.
+    default boolean onlyAdds() {
+        return false;
+    }
+
     /// The kinds that belong to no single subject.
     enum Common implements Basis {
         /// The ends of the lines that a program prints.

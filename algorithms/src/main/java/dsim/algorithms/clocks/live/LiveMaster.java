@@ -34,8 +34,20 @@ public final class LiveMaster implements AdvisingObserver {
     private final CourseMaster.Config config;
     private final BerkeleyWorking round = new BerkeleyWorking(new CourseRounds());
 
-    public LiveMaster(CourseMaster.Config config) {
+    private final boolean isZoneAssumed;
+
+    public LiveMaster(CourseMaster.Config config, LiveClock.CourseOptions options) {
         this.config = config;
+        this.isZoneAssumed = options.zone().isEmpty();
+    }
+
+    @Override
+    public Optional<String> doubt() {
+        return slaves.values().stream()
+                .filter(_ -> isZoneAssumed)
+                .flatMap(offsets ->
+                        ZoneSuspicion.of(offsets.first(), config.format().zone()).stream())
+                .findFirst();
     }
 
     /// A slave that has to be asked is silent for up to one round. The second round leaves time for its answer.
@@ -80,6 +92,9 @@ public final class LiveMaster implements AdvisingObserver {
                         Column.numbers("last", "last report", "s"),
                         slave -> ClockTables.seconds(slave.getValue().last()))
                 .build();
+        if (doubt().isPresent()) {
+            return ImmutableList.of(table, Answer.of().showing(ClockTables.firstRows(table)));
+        }
         Table working = round.columns().build();
         Table shown = ClockTables.firstRows(round.hasRound() ? working : table);
         String result = "The master would set its own clock " + LiveClock.shift(allCorrections)

@@ -20,6 +20,11 @@ final class ZoneSuspicion {
 
     private ZoneSuspicion() {}
 
+    /// Whether an offset that the user has given is large enough to be mistaken for a time zone.
+    static boolean mayExplain(Duration offset) {
+        return offset.abs().compareTo(LEAST.minus(NEAR)) > 0;
+    }
+
     /// The doubt about a correction, as a sentence without a full stop; empty if no time zone would explain it.
     static Optional<String> of(Duration correction, Zone assumed) {
         Duration rounded =

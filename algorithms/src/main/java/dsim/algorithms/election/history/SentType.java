@@ -105,7 +105,16 @@ final class SentType {
 
     /// Whether this type is mostly the first reply to another type.
     boolean answersAtOnce(SentType request) {
-        return isMost(requests.count(request), request.count);
+        long answers = requests.count(request);
+        // A type such as HERE may also answer the probes of another unknown type.
+        long toProbes = requests.entrySet().stream()
+                .filter(each -> each.getElement().isUnknown()
+                        && !each.getElement().equals(this)
+                        && !each.getElement().equals(request))
+                .mapToLong(Multiset.Entry::getCount)
+                .sum();
+        return isMost(answers, request.count)
+                || (request.is(ElectionCost.ELECTION) && 2 * answers > Math.max(request.count, count - toProbes));
     }
 
     /// Whether this type answers ELECTIONs, although other messages, such as the winner's announcement, come first.

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +35,12 @@ public final class UncountedMessages implements TraceSink {
     /// The evidence behind the cost of an election.
     public enum Evidence implements Basis {
         /// Which types of messages belong to an election.
-        TYPES
+        TYPES;
+
+        @Override
+        public boolean onlyAdds() {
+            return true;
+        }
     }
 
     /// A message of an unknown type. Only the whole run shows whether it [counts][#answers].
@@ -65,6 +71,7 @@ public final class UncountedMessages implements TraceSink {
     private final CalmTraffic calm = new CalmTraffic();
     private final Predicate<Object> isFollowed;
     private final LeaderPolls polls;
+    private final BooleanSupplier hasLeader;
     private Optional<Unknown> latest = Optional.empty();
     private boolean isPoll;
 
@@ -77,6 +84,13 @@ public final class UncountedMessages implements TraceSink {
     ///
     /// @param follows whether the first node has said that the second node is its leader
     public UncountedMessages(Predicate<Object> isFollowed, BiPredicate<Address, Address> follows) {
+        this(isFollowed, follows, () -> false);
+    }
+
+    /// Also knows whether a node has named a leader, so that there has been an election, whatever its types are called.
+    public UncountedMessages(
+            Predicate<Object> isFollowed, BiPredicate<Address, Address> follows, BooleanSupplier hasLeader) {
+        this.hasLeader = hasLeader;
         this.isFollowed = isFollowed;
         this.polls = new LeaderPolls(follows);
     }
@@ -94,6 +108,10 @@ public final class UncountedMessages implements TraceSink {
             case START -> {
                 routes.onCrashOrStart();
                 calm.onStart(event.timeNanos());
+                unanswered
+                        .entrySet()
+                        .removeIf(each -> each.getValue().equals(poll)
+                                && each.getKey().to().equals(event.node()));
             }
             case CRASH -> {
                 routes.onCrashOrStart();
@@ -122,9 +140,14 @@ public final class UncountedMessages implements TraceSink {
             return;
         }
         SentType type = types.computeIfAbsent(name, _ -> new SentType(name, ElectionVerbs.kindOfType(name)));
-        isPoll = type.is(ElectionCost.COORDINATOR) && polls.isPoll(send.node(), send.peer(), name);
+
         Direction direction = new Direction(send.node(), send.peer());
         SentType request = unanswered.remove(direction.reversed());
+        if (type.is(ElectionCost.COORDINATOR) && poll.equals(request)) {
+            isPoll = true; // the leader's reply announces nothing either
+            return;
+        }
+        isPoll = type.is(ElectionCost.COORDINATOR) && polls.isPoll(send.node(), send.peer(), name);
         unanswered.put(direction, isPoll ? poll : type);
         if (isPoll) {
             return;
@@ -160,7 +183,7 @@ public final class UncountedMessages implements TraceSink {
         return latest;
     }
 
-    /// Whether the latest event has sent a poll that is named like an announcement.
+    /// Whether the latest event has sent a poll, or its reply, that is named like an announcement.
     boolean isPoll() {
         return isPoll;
     }
@@ -182,6 +205,7 @@ public final class UncountedMessages implements TraceSink {
         List<String> missing = missingKinds();
         if (missing.isEmpty()
                 || (electors.isEmpty()
+                        && !hasLeader.getAsBoolean()
                         && missing.stream().allMatch(kind -> guesses(kind).isEmpty()))) {
             return Optional.empty();
         }

@@ -11,6 +11,8 @@ import dsim.trace.TraceEvent;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UncountedMessagesTest {
 
@@ -159,6 +161,50 @@ class UncountedMessagesTest {
         assertTrue(uncounted.isPoll());
         send("p1", "p2", "GET_COORDINATOR");
         assertFalse(uncounted.isPoll());
+    }
+
+    @Test
+    void takesTheReplyToAPollForNoAnnouncementUnlessTheLeaderHasRestarted() {
+        send("p3", "p1", "COORDINATOR");
+        send("p1", "p3", "GET_COORDINATOR");
+
+        send("p3", "p1", "COORDINATOR");
+        assertTrue(uncounted.isPoll());
+
+        send("p1", "p3", "GET_COORDINATOR");
+        on(TraceEvent.Kind.START, "p3", "p3", "");
+        send("p3", "p1", "COORDINATOR");
+        assertFalse(uncounted.isPoll());
+    }
+
+    @Test
+    void countsAnAnswerWhoseTypeAnswersProbesTooButNotTheseReplies() {
+        for (String higher : List.of("p2", "p3")) {
+            send("p1", higher, "ELECTION");
+        }
+        for (String higher : List.of("p2", "p3")) {
+            send(higher, "p1", "STOP");
+        }
+        send("p3", "p1", "COORDINATOR");
+        for (int probe = 0; probe < 9; probe++) {
+            send("p1", "p3", "PING");
+            send("p3", "p1", "STOP");
+        }
+
+        assertEquals(List.of("STOP"), countedAnswers());
+        assertFalse(uncounted.answers().test(uncounted.latest().orElseThrow()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void doubtsACostOfZeroOnlyIfALeaderWasElected(boolean hasLeader) {
+        UncountedMessages unknown = new UncountedMessages(_ -> true, (_, _) -> false, () -> hasLeader);
+        Payload message = new Payload("type_1", "type_1", ByteString.empty(), true);
+
+        unknown.on(new TraceEvent()
+                .set(TraceEvent.Kind.SEND, 0, Address.of("p1", 1), Address.of("p2", 1), message, 1, 0, ""));
+
+        assertEquals(hasLeader, unknown.doubt().isPresent());
     }
 
     @Test

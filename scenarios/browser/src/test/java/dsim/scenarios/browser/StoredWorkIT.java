@@ -43,6 +43,22 @@ class StoredWorkIT extends WithVisitor {
     }
 
     @Test
+    void anotherSeedOfTheShippedLabReplacesNoEarlierWork() throws IOException {
+        type(MINE);
+        runText();
+        String own = visitor.read(DIGEST);
+        visitor.reopen(page);
+        visitor.changes(DIGEST, () -> visitor.click("Next seed"));
+        String variant = visitor.read(DIGEST);
+        visitor.reopen(page);
+
+        visitor.changes(DIGEST, () -> visitor.click("Restore your work"));
+        assertEquals(variant, visitor.read(DIGEST));
+        visitor.changes(DIGEST, () -> visitor.click("Restore your work"));
+        assertEquals(own, visitor.read(DIGEST));
+    }
+
+    @Test
     void eachLabKeepsItsStateAndHasAWayBack() throws IOException {
         String original = visitor.read(DIGEST);
         type(MINE);

@@ -13,12 +13,15 @@ import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
 import dsim.scenarios.program.watch.Identities;
 import dsim.trace.TraceEvent;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Finds out whether n programs number themselves from 0 or from 1, if neither a rule nor an argument gives their ids.
-/// A printed 0 or n proves the numbering. The n counts more, because a program may also print 0 for "no leader".
+/// A printed 0 or n proves the numbering. But a program may also print 0 for "no leader". So the n counts more, and a
+/// 0 proves nothing if a program gives it up while the first node, which it would mean, is still running.
 public final class FirstId {
 
     /// The evidence behind each statement that names a program as the leader.
@@ -42,6 +45,12 @@ public final class FirstId {
     private boolean isSettled;
 
     private boolean hasPrintedZero;
+    private boolean isZeroNobody;
+    private Optional<Address> first = Optional.empty();
+    private boolean hasFirstStopped;
+
+    /// The nodes whose last word was 0.
+    private final Set<Address> followingZero = new HashSet<>();
 
     /// The last printed id that fits both numberings.
     private Optional<Integer> ambiguous = Optional.empty();
@@ -70,19 +79,30 @@ public final class FirstId {
         fromZero.on(event);
         Address node = event.node();
         if (event.subject() instanceof ProgramObservation.HasId has) {
+            first = first.or(() -> Optional.of(node).filter(_ -> has.id().equals("1")));
             withoutIds.renumber(node, Optional.empty());
             fromZero.renumber(node, Optional.ofNullable(Ints.tryParse(has.id())).map(id -> Integer.toString(id - 1)));
         } else if (event.subject() instanceof ProgramObservation.KnowsLeader knows) {
             Optional.ofNullable(Ints.tryParse(Identities.normalized(knows.leader())))
-                    .ifPresent(this::onPrinted);
+                    .ifPresent(id -> onPrinted(node, id));
             state = stateOfEvidence();
         } else if (event.subject() instanceof ElectionObservation.Joined) {
             isSettled = true; // the programs use the ids of dsim's own members
             state = State.AS_ASSUMED;
+        } else if (event.kind() == TraceEvent.Kind.CRASH
+                || event.kind() == TraceEvent.Kind.PAUSE
+                || event.subject() instanceof ProgramObservation.Exited) {
+            hasFirstStopped |= first.equals(Optional.of(node));
+            followingZero.remove(node);
         }
     }
 
-    private void onPrinted(int id) {
+    private void onPrinted(Address node, int id) {
+        if (id == 0) {
+            followingZero.add(node);
+        } else if (followingZero.remove(node) && !hasFirstStopped && !first.equals(Optional.of(node))) {
+            isZeroNobody = true; // only the first node itself may have led alone, before it met the others
+        }
         isSettled = id == numberings.highestNumber();
         hasPrintedZero |= id == 0;
         if (id > 0 && id < numberings.highestNumber()) {
@@ -93,7 +113,7 @@ public final class FirstId {
     private State stateOfEvidence() {
         if (isSettled || numberings.areInArguments()) {
             return State.AS_ASSUMED;
-        } else if (hasPrintedZero) {
+        } else if (hasPrintedZero && !isZeroNobody) {
             return State.ZERO;
         }
         return ambiguous.isPresent() ? State.UNKNOWN : State.AS_ASSUMED;

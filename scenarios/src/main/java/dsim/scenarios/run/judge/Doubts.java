@@ -72,10 +72,26 @@ public record Doubts(ImmutableList<Doubt> all) {
     ///
     /// @param grace the [grace][dsim.check.Condition#grace] of its condition
     Verdict qualified(ExpectationSpec claim, Optional<Duration> grace, Verdict verdict) {
+        if (!verdict.holds() && exceedsLimitAnyway(claim)) {
+            return reworded(
+                    verdict, false, verdict.node(), verdict.explanation() + ", even without the part that is in doubt");
+        }
         return affecting(claim, verdict.holds())
                 .or(() -> missedDeadline(claim, grace, verdict).flatMap(this::delayIn))
                 .map(doubt -> vacuous(verdict, doubt))
                 .orElse(verdict);
+    }
+
+    /// Whether a claim only limits a number from above, which its doubts could only raise.
+    private boolean exceedsLimitAnyway(ExpectationSpec claim) {
+        if (!(claim instanceof ExpectationSpec.AtEnd limit) || limit.min().isPresent()) {
+            return false;
+        }
+        List<Doubt> own = all.stream().filter(doubt -> restsOn(claim, doubt)).toList();
+        return !own.isEmpty()
+                && own.stream()
+                        .allMatch(doubt -> doubt.kind() == Doubt.Kind.MISSING
+                                && doubt.about().stream().allMatch(Basis::onlyAdds));
     }
 
     /// The time that the nodes had to meet a failed check. Without a limit of its own, that is the whole run. Empty if
@@ -154,16 +170,19 @@ public record Doubts(ImmutableList<Doubt> all) {
     }
 
     private static Verdict vacuous(Verdict verdict, Doubt doubt) {
+        return reworded(verdict, true, doubt.node(), doubt.reason()).advising(doubt.advice());
+    }
+
+    private static Verdict reworded(Verdict verdict, boolean isVacuous, Address node, String explanation) {
         return new Verdict(
-                        verdict.name(),
-                        true,
-                        0,
-                        verdict.atNanos(),
-                        doubt.node(),
-                        doubt.reason(),
-                        Optional.empty(),
-                        ImmutableList.of(),
-                        true)
-                .advising(doubt.advice());
+                verdict.name(),
+                isVacuous,
+                isVacuous ? 0 : verdict.evaluated(),
+                verdict.atNanos(),
+                node,
+                explanation,
+                Optional.empty(),
+                ImmutableList.of(),
+                true);
     }
 }

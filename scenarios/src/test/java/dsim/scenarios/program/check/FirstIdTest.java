@@ -33,7 +33,7 @@ class FirstIdTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"x0x3, p4", "x3x0, p1", "x4, p4", "x4x3, p3", "x3x4, p4", "x0x4, p4", "x3 {n}, p3", "x3 {n-1}, p4"})
+    @CsvSource({"x0999x3, p4", "x3x0, p1", "x4, p4", "x4x3, p3", "x3x4, p4", "x0x4, p4", "x3 {n}, p3", "x3 {n-1}, p4"})
     void namesTheLeaderOnceTheFirstIdIsKnown(String arguments, String leader) throws IOException {
         JsonNode run = run(arguments, "expect: [{finally: leader-agreed}, {always: at-most-one-leader}]");
 
@@ -44,6 +44,8 @@ class FirstIdTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             x3           | finally: leader-agreed                | vacuous
+            x0x3         | finally: leader-agreed                | vacuous
+            x0x1         | finally: leader-agreed                | vacuous
             x3xend       | finally: leader-agreed                | vacuous
             x3           | finally: has-leader                   | vacuous
             x3           | always: at-most-one-leader            | vacuous
@@ -65,7 +67,7 @@ class FirstIdTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"x0x3x3x2, p4", "x4x3x3x2, p3", "x3x3x3x2, ''"})
+    @CsvSource({"x0999x3x3x2, p4", "x4x3x3x2, p3", "x3x3x3x2, ''"})
     void crashesOnlyAKnownLeader(String script, String crashed) throws IOException {
         JsonNode run = run(script, "faults: [{at: 1500ms, crash: leader}]");
 

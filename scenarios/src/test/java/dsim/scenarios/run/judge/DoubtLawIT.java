@@ -176,6 +176,23 @@ class DoubtLawIT {
                 .doesNotContain("overlay.edges");
     }
 
+    @ParameterizedTest
+    @CsvSource({"joined, pass", "absent, fail"})
+    void aNodesOwnPortIsNoDoubt(String line, String verdict) throws IOException {
+        PythonLab.assumePython();
+        PythonLab lab = new PythonLab(directory);
+        lab.write(
+                "p.py",
+                "s = socket.create_server(('', 0)); print('founded' if sys.argv[1] == '0' else 'joined'); time.sleep(9)");
+        lab.write("s.yaml", """
+                stop: {at: 3s}
+                nodes: {p: {python: "p.py {port:p1}", count: 2, start: {every: 1s}}}
+                expect: [{finally: {prints: %s}}]
+                """.formatted(line));
+
+        assertEquals(verdict, json("run s.yaml").path("verdict").asString());
+    }
+
     /// A server that never binds a port is the teacher's fault, or the student's own failure.
     @ParameterizedTest
     @CsvSource({"', folder: .', 5", "'', 1"})

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Enums;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import dsim.algorithms.election.history.UncountedMessages;
 import dsim.check.Basis;
 import dsim.check.Doubt;
 import dsim.check.Measurement;
@@ -176,5 +177,15 @@ class DoubtsTest {
 
         assertEquals(isVacuous, doubts.qualified(claim(check), failure).isVacuous());
         assertEquals(verdict(true), doubts.qualified(claim(check), verdict(true)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"max: 5, false, false", "max: 5, true, true", "min: 5, false, true"})
+    void keepsTheFailureOfACountThatIsTooHighAlready(String limit, boolean holds, boolean isVacuous) {
+        Verdict verdict = gapOfP1(Doubt.Kind.MISSING, UncountedMessages.Evidence.TYPES)
+                .qualified(claim("metric: election.messages, " + limit), verdict(holds));
+
+        assertEquals(isVacuous, verdict.isVacuous());
+        assertEquals(isVacuous, verdict.holds());
     }
 }
