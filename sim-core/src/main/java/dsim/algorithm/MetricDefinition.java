@@ -37,9 +37,15 @@ public record MetricDefinition(
         return new MetricDefinition(name, doc, unit, metric, true, restsOn);
     }
 
-    /// This metric with the evidence that it [rests on][#restsOn]. Internal: may change in any release.
+    /// This metric with further evidence that it [rests on][#restsOn]. Internal: may change in any release.
     public MetricDefinition restingOn(Iterable<? extends Basis> evidence) {
-        return new MetricDefinition(name, doc, unit, metric, isFormula, ImmutableSet.copyOf(evidence));
+        return new MetricDefinition(
+                name,
+                doc,
+                unit,
+                metric,
+                isFormula,
+                ImmutableSet.<Basis>builder().addAll(restsOn).addAll(evidence).build());
     }
 
     /// The unit of a metric. Bounds on durations, ratios and sizes have to be written with a unit.

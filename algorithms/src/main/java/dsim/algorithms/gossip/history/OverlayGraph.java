@@ -6,6 +6,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.MetricDefinition;
+import dsim.check.Basis;
+import dsim.check.Doubt;
 import dsim.check.Measurement;
 import dsim.document.GraphDiagram;
 import dsim.reports.stats.PowerLawFit;
@@ -21,7 +23,12 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /// The metrics of an overlay that need only its graph. A subclass builds the graph from the events of a run.
-public abstract class OverlayGraph implements TraceSink {
+public abstract class OverlayGraph implements TraceSink, Doubt.Source {
+
+    private enum Evidence implements Basis {
+        /// Whether the peers have joined, so that their degrees describe their choices.
+        JOINS
+    }
 
     private Optional<OverlayPaths> paths = Optional.empty();
 
@@ -39,10 +46,11 @@ public abstract class OverlayGraph implements TraceSink {
                         "number of peers by degree at the end; the value is the mean degree",
                         OverlayGraph::degreeDistribution),
                 overlay.metric(
-                        "overlay.alpha",
-                        COUNT,
-                        "exponent of the degrees at the end by the usual fit; the part 'quoted' is the α that the answer prints",
-                        OverlayGraph::alpha),
+                                "overlay.alpha",
+                                COUNT,
+                                "exponent of the degrees at the end by the usual fit; the part 'quoted' is the α that the answer prints",
+                                OverlayGraph::alpha)
+                        .restingOn(List.of(Evidence.JOINS)),
                 overlay.metric(
                         "overlay.components",
                         COUNT,
@@ -67,6 +75,22 @@ public abstract class OverlayGraph implements TraceSink {
     /// Must be called whenever a peer or a link comes or goes.
     protected final void onGraphChanged() {
         paths = Optional.empty();
+    }
+
+    @Override
+    public List<Doubt> doubts() {
+        return unfinishedJoins(tally()).stream().toList();
+    }
+
+    /// The doubt about the α of an overlay in which too many peers have no link.
+    public static Optional<Doubt> unfinishedJoins(Tally degrees) {
+        return degrees.n() > 0 && QuotedFit.areTooManyUnlinked(degrees)
+                ? Optional.of(new Doubt(
+                        Doubt.Kind.MISSING,
+                        Evidence.JOINS,
+                        "more than a tenth of the peers have no link",
+                        "If they only need more time to join, stop later"))
+                : Optional.empty();
     }
 
     public Tally tally() {

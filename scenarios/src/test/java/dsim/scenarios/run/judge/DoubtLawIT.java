@@ -51,6 +51,15 @@ class DoubtLawIT {
                 expect: [{metric: overlay.edges, max: 2}]
                 measure: [overlay.edges]
                 """, "overlay.edges", 2, "alpha s.yaml"),
+        /// The third of three peers is late. Once it has joined, the degrees are 2, 1 and 1.
+        UNFINISHED_JOINS("""
+                if sys.argv[1] == "3" and DOUBT: time.sleep(99)
+                if sys.argv[1] != "1": print("link p1")
+                time.sleep(99)
+                """, """
+                nodes: {p: {python: "p.py {n}", count: 3, watch: [{line: 'link (\\S+)', link: $1}]}}
+                expect: [{metric: overlay.alpha, min: 1}]
+                """),
         /// The first node starts an election, the second node answers and announces itself: three messages.
         UNKNOWN_ANNOUNCEMENT("""
                 me = int(sys.argv[1]); s = socket.socket(type=socket.SOCK_DGRAM); s.bind(("", 7000 + me))
