@@ -40,8 +40,7 @@ public interface Codec<M> {
     }
 
     /// Internal: decodes a message that has arrived after the actor closed the connection, so that a diagram can name
-    /// it.
-    /// The message must not influence other connections.
+    /// it. The message must not influence other connections.
     default Optional<Decoded<M>> decodeLate(ByteBuffer in) throws MalformedMessageException {
         return decode(in);
     }

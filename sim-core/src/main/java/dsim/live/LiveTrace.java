@@ -18,9 +18,11 @@ final class LiveTrace {
     final LocalCalls calls = new LocalCalls();
 
     private final TraceDispatcher dispatcher;
+    private final ImmutableList<TraceSink> sinks;
     private long messages;
 
     LiveTrace(ImmutableList<TraceSink> sinks) {
+        this.sinks = sinks;
         this.dispatcher =
                 new TraceDispatcher(sinks.stream().map(Guarded::new).collect(ImmutableList.toImmutableList()));
     }
@@ -62,6 +64,11 @@ final class LiveTrace {
 
     void refused(long at, Address client, Address node, Object request) {
         dispatcher.emit(Kind.DROP, at, client, node, request, 0, 0, DropReason.DOWN.toString());
+    }
+
+    /// Reports a refused connection of which its node does not learn.
+    void refusedAfterClose(long at, Call call) {
+        sinks.forEach(sink -> sink.onRefused(at, call));
     }
 
     void disconnected(long at, Address node, Address peer, DisconnectReason reason, Optional<DisconnectCause> cause) {

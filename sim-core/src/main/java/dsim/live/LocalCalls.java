@@ -7,8 +7,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /// Numbers the TCP connections of a host. If one node calls another, the caller's local port tells which two ends
-/// belong
-/// together.
+/// belong together.
 final class LocalCalls {
 
     /// No local node accepts a call to another program, so the oldest calls are forgotten.

@@ -119,6 +119,10 @@ final class StepLog {
         trace.disconnected(now, address, peer, reason, cause);
     }
 
+    void refusedAfterClose(Call call) {
+        trace.refusedAfterClose(now, call);
+    }
+
     void droppedOutbound(Address to, Object message, DropReason reason) {
         trace.emit(Kind.DROP, now, address, to, message, 0, reason.toString());
     }

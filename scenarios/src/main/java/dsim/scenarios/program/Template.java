@@ -33,7 +33,7 @@ public record Template(String text) {
 
     /// Whether the text has a placeholder for the port of a node.
     public boolean namesPort() {
-        return PLACEHOLDER.matcher(text).results().anyMatch(found -> found.group(2) != null);
+        return text.contains("{port:");
     }
 
     /// The same text in which each placeholder is one word.

@@ -43,6 +43,19 @@ class StoredWorkIT extends WithVisitor {
     }
 
     @Test
+    void undoSetsTheWorkAside() throws IOException {
+        type(MINE);
+        runText();
+        String own = visitor.read(DIGEST);
+        visitor.changes(DIGEST, () -> visitor.click("Undo"));
+        visitor.reopen(page);
+
+        visitor.changes(DIGEST, () -> visitor.click("Restore your work"));
+
+        assertEquals(own, visitor.read(DIGEST));
+    }
+
+    @Test
     void anotherSeedOfTheShippedLabReplacesNoEarlierWork() throws IOException {
         type(MINE);
         runText();

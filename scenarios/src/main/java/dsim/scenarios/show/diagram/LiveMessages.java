@@ -4,7 +4,6 @@ import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
 import dsim.actor.Address;
-import dsim.actor.DisconnectReason;
 import dsim.network.DropReason;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -147,17 +146,13 @@ public final class LiveMessages {
                 ofCalls.take(call, Object.class).map(Sent::of).orElse(unknown));
     }
 
-    /// Returns a drop for each message that has waited for a connection, if the event says that the peer has refused
-    /// it.
-    List<TraceEvent> refusedBy(TraceEvent event) {
-        if (event.call().isEmpty() || event.subject() != DisconnectReason.REFUSED) {
-            return List.of();
-        }
-        return ofCalls.takeAllFrom(event.call().get()).stream()
-                .map(send -> event.copy()
+    /// Returns a drop for each message that has waited for a connection which the peer has refused.
+    List<TraceEvent> refusedBy(long timeNanos, Call call) {
+        return ofCalls.takeAllFrom(call).stream()
+                .map(send -> send.copy()
                         .set(
                                 TraceEvent.Kind.DROP,
-                                event.timeNanos(),
+                                timeNanos,
                                 send.node(),
                                 send.peer(),
                                 send.subject(),

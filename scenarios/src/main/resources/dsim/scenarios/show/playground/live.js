@@ -360,6 +360,7 @@
     } else if (Object.keys(edited.settings).some(key => key.endsWith('.probe-after'))) {
       make('p', says, {textContent: 'No member would notice this crash, so the members now probe their leader.'});
     }
+    if (drafts.has(name)) make('p', says, {textContent: 'Your draft does not have this change of the faults. Add it there before you run the draft.'});
     return true;
   }
 

@@ -35,9 +35,8 @@ function storedWork(parent, originalOf, open) {
   function show({name, base, settings}, isGiven) {
     shown = {name, base, settings};
     const isOriginal = isSame(shown, original(name));
-    if (isGiven) {
-      setWorkAside(shown, true);
-    } else {
+    if (isGiven || isOriginal) setWorkAside(shown, true); // Undo may have led back to the original
+    if (!isGiven) {
       latest.keep(name, isOriginal ? undefined : shown);
       keepAside(name, asideExcept(shown));
     }
