@@ -29,7 +29,6 @@ public record Doubt(Kind kind, ImmutableSet<Basis> about, Address node, String r
     }
 
     /// An aggregate, a metric or a host that can notice doubts. A run asks each of its sinks that is a source.
-    @FunctionalInterface
     public interface Source {
 
         /// The doubts at the end of the run.

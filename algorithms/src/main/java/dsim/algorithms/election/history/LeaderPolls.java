@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
@@ -34,7 +35,7 @@ final class LeaderPolls {
             return false;
         }
         boolean mayPassOn = announcers.isEmpty() && toldByGet.contains(from);
-        if (to.equals(announcers.get(from)) || (!mayPassOn && follows.test(from, to))) {
+        if (Objects.equals(to, announcers.get(from)) || (!mayPassOn && follows.test(from, to))) {
             return true;
         }
         toldByGet.add(to);

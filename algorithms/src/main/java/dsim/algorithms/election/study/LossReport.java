@@ -51,7 +51,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                         Multimaps.index(results, result -> result.trial().live()))
                 .values();
         ImmutableList<String> conclusions = isComplete
-                ? shortConclusion(Iterables.getLast(bySize), bySize.size() > 1)
+                ? shortConclusion(List.copyOf(bySize).getLast(), bySize.size() > 1)
                 : ImmutableList.of("The study was interrupted, so some seeds are missing.");
         Answer answer = new Answer(conclusions, ImmutableList.of()).leadingWith(conclusions.size());
         ImmutableList.Builder<Section> sections = ImmutableList.builder();

@@ -148,7 +148,7 @@ final class OrderInquiry {
     /// last, the ELECTION counts only if an earlier question was followed by such an ELECTION too.
     void onElection(Election election) {
         ProcessId asked = candidates.getFirst();
-        ProcessId last = Iterables.getLast(election.members().keySet(), asked);
+        ProcessId last = election.members().keySet().stream().reduce(asked, (_, later) -> later);
         if (election.from().isPresent()) {
             reactions.hasAskedBack |= election.from().get().equals(asked);
         } else if (reactions.listsItselfLast) {

@@ -1,7 +1,6 @@
 package dsim.algorithms.gcd.report;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
@@ -76,10 +75,7 @@ public final class GcdAppearances implements Function<TraceEvent, Map<Address, A
             name(event.peer(), election.nameOf(sender.get()), named);
         } else if (message instanceof GroupMessage.Coordinator) {
             Set<ProcessId> others = Sets.difference(known, own);
-            name(
-                    event.peer(),
-                    others.size() == 1 ? Iterables.getOnlyElement(others).toString() : "unnamed sender",
-                    named);
+            name(event.peer(), others.size() == 1 ? others.iterator().next().toString() : "unnamed sender", named);
         }
         return ImmutableMap.copyOf(named);
     }

@@ -101,8 +101,7 @@ record CrashInElection(RunResult trial, Duration at) {
     }
 
     /// The reader may crash the leader before the scenario does. The scenario's crash then finds its node down, which
-    /// must
-    /// not make the run vacuous.
+    /// must not make the run vacuous.
     ScenarioDraft excusingLaterCrashes(ScenarioDraft withCrash) {
         List<Tree> faults = new ArrayList<>(withCrash.list(FaultEdits.FAULTS));
         List<FaultReport.Line> effects = trial.ledger().lines();

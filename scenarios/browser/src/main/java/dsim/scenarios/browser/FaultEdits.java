@@ -140,8 +140,7 @@ record FaultEdits(ParseResult shown, ParseResult base) {
     }
 
     /// The settings that give the run its usual length after a time, as `--crash` does. The random faults stay where
-    /// they
-    /// are, and the run never gets shorter.
+    /// they are, and the run never gets shorter.
     private Map<String, String> usualLengthAfter(Duration time) {
         Map<String, String> settings = new LinkedHashMap<>();
         Optional<Duration> present = shown.orThrow().stop().at();

@@ -115,8 +115,7 @@ public record Doubts(ImmutableList<Doubt> all) {
 
     /// Keeps a check from passing just because a program has given up. This concerns `never-prints`, upper limits,
     /// and the only check of a scenario that has none of its own. A scenario expects an exit if it demands the last
-    /// line
-    /// before it.
+    /// line before it.
     ///
     /// @param claims all checks of the scenario
     public Verdict afterExits(

@@ -61,7 +61,7 @@ final class CallMessages {
     /// Removes the message that one end has just sent.
     TraceEvent takeLastFrom(Call end) {
         Queue<TraceEvent> waiting = Objects.requireNonNull(underWay.get(Direction.leaving(end)));
-        TraceEvent last = Iterables.getLast(waiting);
+        TraceEvent last = Objects.requireNonNull(Iterables.getLast(waiting));
         waiting.remove(last);
         return last;
     }

@@ -24,8 +24,7 @@ import java.util.Set;
 /// message have the same id and content, and name the sending node.
 ///
 /// No id travels through the sockets. Over TCP, the host knows the [Call] of each event, so an arrival is matched with
-/// a
-/// message of its own connection.
+/// a message of its own connection.
 ///
 /// Datagrams have no call, and recordings of 0.23.0 and earlier lack the ports that identify a call. There, an arrival
 /// is matched with the oldest equal message that is on its way to the receiver. If there is none, it is matched with

@@ -34,8 +34,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /// The law of doubts: all commands give a number or a verdict, or all withhold it. Each kind of doubt has a program
-/// that
-/// raises it, and a twin that does not.
+/// that raises it, and a twin that does not.
 class DoubtLawIT {
 
     private static final int VACUOUS = 5;
