@@ -160,13 +160,18 @@ class LoggedSampleTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            Degree 1: 2 nodes~Degree 2: 3 nodes~Degree 4: 1 nodes | ``               | line 1, 'Degree 1: 2 nodes'
-            k=1: 2~k=2: 3~k=4: 1                                  | ``               | the value 2
+            Node 1: 2~Node 2: 3~Node 4: 1                         | ``               | line 1, 'Node 1: 2'
             1 2~2 2~1 4~4 1                                       | --counts         | line 3
             Nodes degrees:~(1, 2)~(2, 2)~(4, 1)                   | --counts         | line 3
             """)
     void warnsOfADoubtfulReading(String log, String options, String doubt) throws IOException {
         assertSays(powerlaw(log, options), ExitCode.OK, doubt, "--line");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Degree 1: 2 nodes~Degree 2: 3 nodes~Degree 4: 1 nodes", "k=1: 2~k=2: 3~k=4: 1"})
+    void takesNoCountOfPeersForADegree(String log) throws IOException {
+        assertSays(powerlaw(log, ""), ExitCode.USAGE, "--counts");
     }
 
     @ParameterizedTest
