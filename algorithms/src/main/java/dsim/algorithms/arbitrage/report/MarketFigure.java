@@ -2,6 +2,7 @@ package dsim.algorithms.arbitrage.report;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.SetMultimap;
 import com.google.common.primitives.Doubles;
@@ -163,7 +164,7 @@ final class MarketFigure {
 
     /// The lines of a box that says what one unit of a currency costs, such as `1 EUR` and `= 1.1 USD`.
     private ImmutableList<String> withPrices(Currency base) {
-        Map<Currency, Double> quoted = prices.getOrDefault(base, Map.of());
+        Map<Currency, Double> quoted = prices.getOrDefault(base, ImmutableMap.of());
         ImmutableList.Builder<String> lines = ImmutableList.builder();
         lines.add((quoted.isEmpty() ? "" : "1 ") + base);
         quoted.entrySet().stream()

@@ -107,11 +107,9 @@ final class SentType {
     boolean answersAtOnce(SentType request) {
         long answers = requests.count(request);
         // A type such as HERE may also answer the probes of another unknown type.
-        long toProbes = requests.entrySet().stream()
-                .filter(each -> each.getElement().isUnknown()
-                        && !each.getElement().equals(this)
-                        && !each.getElement().equals(request))
-                .mapToLong(Multiset.Entry::getCount)
+        long toProbes = requests.elementSet().stream()
+                .filter(other -> other.isUnknown() && !other.equals(this) && !other.equals(request))
+                .mapToLong(requests::count)
                 .sum();
         return isMost(answers, request.count)
                 || (request.is(ElectionCost.ELECTION) && 2 * answers > Math.max(request.count, count - toProbes));

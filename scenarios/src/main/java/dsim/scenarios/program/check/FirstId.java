@@ -1,5 +1,6 @@
 package dsim.scenarios.program.check;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import dsim.actor.Address;
@@ -15,7 +16,6 @@ import dsim.scenarios.program.watch.Identities;
 import dsim.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -59,8 +59,8 @@ public final class FirstId {
 
     FirstId(List<Deployment.NodeGroup<ProgramSettings>> groups, Numberings numberings) {
         this.numberings = numberings;
-        this.fromZero = new Leaders(groups, Map.of(), _ -> Optional.empty());
-        this.withoutIds = new Leaders(groups, Map.of(), _ -> Optional.empty());
+        this.fromZero = new Leaders(groups, ImmutableMap.of(), _ -> Optional.empty());
+        this.withoutIds = new Leaders(groups, ImmutableMap.of(), _ -> Optional.empty());
         this.isSettled = numberings.highestNumber() == 0
                 || groups.stream()
                         .map(Deployment.NodeGroup::config)

@@ -447,6 +447,7 @@ class PictureIT {
     }
 
     /// The daemon lists three members, and the leader announces itself from a new port, without its identity.
+    /// The announcement comes from a temporary port, and does not say which of three other members has sent it.
     @Test
     void showsEachPartnerOfALiveRunOnce() throws Exception {
         Files.write(
@@ -457,7 +458,8 @@ class PictureIT {
         JsonNode nodes = every(4, 1).at("/0/nodes");
 
         assertEquals(
-                List.of("p1", "GCD", "266/1686368", "323/9242701", "138/7072009"), nodes.findValuesAsString("name"));
+                List.of("p1", "GCD", "266/1686368", "323/9242701", "138/7072009", "unnamed sender"),
+                nodes.findValuesAsString("name"));
         assertEquals(List.of("323/9242701", "leader"), texts(nodes.at("/3/written")));
         assertEquals(3, nodes.at("/0/look/pointer").asInt());
     }
