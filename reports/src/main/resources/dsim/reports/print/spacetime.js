@@ -109,7 +109,7 @@ function spaceTime(root, link = () => {}) {
     root.inert = true;
     screen.resize();
     go.load(readRun(bytes), isVariant);
-    aboutOthers.textContent = view.run.scene.elsewhere.length
+    aboutOthers.textContent = view.run.scene.elsewhere?.length
         ? ' dsim cannot see whether a message arrives in another program, so such an arrow only shows when it was sent.' : '';
     failure.hidden = !view.run.marks.some(mark => mark.isFailure);
   }
