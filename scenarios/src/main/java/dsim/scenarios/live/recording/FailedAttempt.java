@@ -56,6 +56,7 @@ public final class FailedAttempt {
             if (input instanceof Input.Unsent || input instanceof Input.Ended) {
                 hasFailedCall = true;
             } else if (!(input instanceof Input.Start
+                    || input instanceof Input.Connected
                     || input instanceof Input.Timer
                     || input instanceof Input.Stored)) {
                 return false;

@@ -6,6 +6,7 @@ import dsim.scenarios.program.process.Transcripts;
 import dsim.scenarios.run.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,11 +59,19 @@ class ProgramOverlayTest {
         String steps = lines.replace(",", "\\,") + " / - / - / -";
         RunResult result = run(steps, edition, "");
 
-        assertLinks(links, result);
+        assertLinksUnlessOneIsLost(links, warns, result);
         assertThat(result.warnings().stream().anyMatch(warning -> warning.contains("link: ")))
                 .as("%s", result.warnings())
                 .isEqualTo(warns);
-        assertLinks(0, run(steps, edition, "{at: 5s, crash: [p2, p3]}"));
+        assertLinksUnlessOneIsLost(0, warns, run(steps, edition, "{at: 5s, crash: [p2, p3]}"));
+    }
+
+    private static void assertLinksUnlessOneIsLost(int links, boolean isLost, RunResult result) {
+        assertThat(result.metrics())
+                .hasEntrySatisfying(
+                        "overlay.edges",
+                        edges -> assertThat(edges.value())
+                                .isEqualTo(isLost ? OptionalDouble.empty() : OptionalDouble.of(links)));
     }
 
     @ParameterizedTest
