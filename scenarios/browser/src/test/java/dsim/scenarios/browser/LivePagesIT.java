@@ -51,13 +51,14 @@ class LivePagesIT extends WithVisitor {
         try {
             String port = others.inputReader().readLine();
             visitor.open("live bully 127.0.0.1:" + port
-                    + " --identity 20,1234567 --order largest --answer-within 1s --for 5s");
+                    + " --identity 20,1234567 --order largest --answer-within 1s --for 10s");
         } finally {
             others.destroy();
         }
 
-        assertEquals("1 found", count("type:Ok drop:closed from:300/3000000"));
-        assertEquals("1 found", count("type:Election lost to:301/3000001"));
+        // The member sends each classmate two ELECTIONs: one asks for the order, and one starts its election.
+        assertEquals("2 found", count("type:Ok drop:closed from:300/3000000"));
+        assertEquals("2 found", count("type:Election lost to:301/3000001"));
         assertEquals("nothing found", count("type:String"));
         assertTrue(visitor.read("text('.spacetime > .hint')").contains("another program"));
         assertEquals(
@@ -69,7 +70,7 @@ class LivePagesIT extends WithVisitor {
         visitor.find(".plot canvas").click();
         visitor.photograph("live-bully");
 
-        // With only ELECTION left, the one closed triangle is the head of the message that was not refused.
+        // With only ELECTION left, the closed triangles are the heads of the two messages that were not refused.
         visitor.all(".spacetime [aria-pressed]").stream()
                 .map(each -> each.getText().split(" ", -1)[0])
                 .filter(type -> !type.isEmpty() && !type.equals("Election"))
@@ -79,7 +80,7 @@ class LivePagesIT extends WithVisitor {
                         .click());
         openDiagramAsPicture();
         assertEquals(
-                1,
+                2,
                 visitor.number("[...document.querySelectorAll('path')]"
                         + ".filter(path => /^M[^ML]*(L[^ML]*){2}z$/i.test(path.getAttribute('d').trim())).length"));
     }
