@@ -64,13 +64,13 @@ final class TimesOfDay {
         }
     }
 
-    /// Whether valid times lie closer together on a dial of twelve hours, although not all of them say am or pm. A
-    /// time such as 13:05 or 0:30 shows that the list uses a 24-hour clock.
+    /// Whether valid times lie more than twice as close together on a dial of twelve hours, although not all of them
+    /// say am or pm. A time such as 13:05 or 0:30 shows that the list uses a 24-hour clock.
     static boolean mayBeClockFaces(List<String> values) {
         List<Duration> times = Lists.transform(values, TimesOfDay::parse);
         return !values.stream().allMatch(HALF_OF_DAY.asMatchPredicate())
                 && values.stream().noneMatch(BEYOND_DIAL.asMatchPredicate())
-                && spreadNanos(times, DAY.dividedBy(2)) < spreadNanos(times, DAY);
+                && 2 * spreadNanos(times, DAY.dividedBy(2)) < spreadNanos(times, DAY);
     }
 
     /// The shortest arc of a dial that contains all times.
