@@ -119,7 +119,7 @@ public final class FailureReport {
         return names.isEmpty() ? "" : "Shrinking has removed " + WordList.of(names) + ".";
     }
 
-    /// Without this sentence, readers would take the story for that of their own scenario.
+    /// Without this sentence, readers would think that the story is about their own scenario.
     private static String removalOfFaults(ScenarioShrinker.Failing smallest, String file) {
         List<FaultSchedule.Entry> removed = smallest.removedPlannedFaults();
         if (removed.isEmpty()) {
