@@ -84,7 +84,7 @@ public record Doubts(ImmutableList<Doubt> all) {
 
     /// Whether a claim only limits a number from above, which its doubts could only raise.
     private boolean exceedsLimitAnyway(ExpectationSpec claim) {
-        if (!(claim instanceof ExpectationSpec.AtEnd limit) || limit.min().isPresent()) {
+        if (!claim.isUpperLimit() || claim.isLowerLimit()) {
             return false;
         }
         List<Doubt> own = all.stream().filter(doubt -> restsOn(claim, doubt)).toList();
