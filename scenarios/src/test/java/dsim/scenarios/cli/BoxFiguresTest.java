@@ -332,12 +332,12 @@ class BoxFiguresTest {
     /// `-Dgolden.renew=true` updates the pictures.
     @ParameterizedTest
     @CsvSource({
-        "run arbitrage-bellman-ford --script prices.csv, cycle.svg",
-        "run bitcoin-lab --height 151 --tx 4, block.svg"
+        "run arbitrage-bellman-ford --script prices.csv, cycle.svg, arbitrage.md",
+        "run bitcoin-lab --height 151 --tx 4, block.svg, bitcoin.md"
     })
-    void writesThePicturesOfTheLabs(String run, String name) throws IOException {
+    void writesThePicturesOfTheLabs(String run, String name, String page) throws IOException {
         String command = run + " --svg " + name;
-        Path picture = Path.of("docs", name);
+        Path picture = Path.of("../algorithms/docs", name);
         writePrices(PRICES);
 
         Shell.in(directory).run(command.split(" ", -1)).assertSays(ExitCode.OK);
@@ -345,7 +345,8 @@ class BoxFiguresTest {
         if (Boolean.getBoolean("golden.renew")) {
             Files.write(picture, Files.readAllBytes(directory.resolve(name)));
         }
-        assertThat(Files.readString(Path.of("docs/labs.md"))).contains(PRICES, "dsim " + command, "(" + name + ")");
+        assertThat(Files.readString(picture.resolveSibling(page))).contains("dsim " + command, "(" + name + ")");
+        assertThat(Files.readString(picture.resolveSibling("arbitrage.md"))).contains(PRICES);
         assertThat(Files.readString(picture))
                 .as("-Dgolden.renew=true updates it")
                 .isEqualTo(Files.readString(directory.resolve(name)));

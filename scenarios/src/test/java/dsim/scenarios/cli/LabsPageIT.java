@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.CharMatcher;
-import com.google.common.base.Splitter;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Page;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
@@ -13,8 +13,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -22,18 +24,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Does each lab of `docs/labs.md` as its reader would, with the servers in the background and on free ports.
+/// Does each lab that `docs/labs.md` lists as its reader would, with the servers in the background and on free ports.
+/// `-Dpages=REGEX` selects some of the labs' pages.
 @Tag("proof")
 class LabsPageIT {
 
-    static final Path PAGE = Path.of("../scenarios/docs/labs.md");
+    private static final Path INDEX = Path.of("docs/labs.md");
 
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[.*?]\\((.*?)\\)");
+    private static final Pattern COMMAND = Pattern.compile("dsim (.*?)(?: +# exit (\\d+)| +#.*)?");
     private static final Pattern IN_TERMINAL = Pattern.compile("dsim (.*?) +# (terminal \\d)");
     private static final Pattern CTRL_C = Pattern.compile("# press Ctrl-C in (terminal \\d)");
     private static final Pattern LIVE = Pattern.compile("^dsim live | --live | terminal \\d");
@@ -60,11 +64,18 @@ class LabsPageIT {
     @TempDir
     private Path directory;
 
-    static Stream<Named<String>> labs() throws IOException {
-        return Splitter.on("\n## ")
-                .splitToStream(Files.readString(PAGE))
-                .skip(1)
-                .map(lab -> Named.of(lab.substring(0, lab.indexOf('\n')), lab));
+    /// The pages in the table of the index.
+    static List<Page> all() throws IOException {
+        List<Page> pages = new ArrayList<>();
+        for (Matcher row = ROW.matcher(Files.readString(INDEX)); row.find(); ) {
+            pages.add(Page.read(INDEX.resolveSibling(row.group(1)).normalize()));
+        }
+        return pages;
+    }
+
+    static Stream<Page> labs() throws IOException {
+        Pattern selected = Pattern.compile(System.getProperty("pages", ""));
+        return all().stream().filter(page -> selected.matcher(page.toString()).find());
     }
 
     @AfterEach
@@ -74,8 +85,7 @@ class LabsPageIT {
 
     @ParameterizedTest
     @MethodSource("labs")
-    void printsWhatThePageShows(String lab) throws IOException {
-        Page page = new Page(PAGE, lab);
+    void printsWhatThePageShows(Page page) throws IOException {
         for (Page.Block block : page.blocks()) {
             Matcher file = DocsTest.FILE.matcher(block.text());
             if (block.language().equals("sh")) {
@@ -118,13 +128,20 @@ class LabsPageIT {
             assertNull(terminals.put(start.group(2), command), "the terminal is busy: " + line);
             command.prints("LIVE ");
             OWN_PORT.matcher(written).results().forEach(port -> servers.put(port.group(), command));
+        } else if (stop.matches()) {
+            keep(Objects.requireNonNull(terminals.remove(stop.group(1))).stop(), ExitCode.OK);
         } else {
-            Shell.Said said = stop.matches()
-                    ? Objects.requireNonNull(terminals.remove(stop.group(1))).stop()
-                    : shell.run(words(line.replaceFirst("^dsim ", "")));
-            said.assertSays(0);
-            printed.append(said.out()).append(said.err());
+            Matcher command = COMMAND.matcher(line);
+            assertTrue(command.matches(), line);
+            keep(
+                    shell.run(words(command.group(1))),
+                    command.group(2) == null ? ExitCode.OK : Integer.parseInt(command.group(2)));
         }
+    }
+
+    private void keep(Shell.Said said, int expectedExitCode) {
+        said.assertSays(expectedExitCode);
+        printed.append(said.out()).append(said.err());
     }
 
     private String[] words(String arguments) {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /// The rule by which a newcomer selects its first neighbours among the peers that it knows, and by which a peer refuses
-/// further links. The README of this package shows the overlay that each rule builds.
+/// further links. `docs/gossip.md` shows the overlay that each rule builds.
 public record Attachment(
         @Param(value = "rule by which a newcomer selects its neighbours", byDefault = "top-half")
         Rule attach,

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The predictions of theory for a gossip network. Each statement names its conditions, or is left out if the run does
-/// not meet them. The README of this package names the sources.
+/// not meet them. `docs/gossip.md` names the sources.
 ///
 /// @param peers number of peers
 /// @param loss probability that a message is lost, independently of others; empty if it is not the same for the whole

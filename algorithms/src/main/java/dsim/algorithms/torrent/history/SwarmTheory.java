@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The predictions of theory for the distribution of a file. The README of the folder names the sources.
+/// The predictions of theory for the distribution of a file. `docs/torrent.md` names the sources.
 public final class SwarmTheory {
 
     private SwarmTheory() {}

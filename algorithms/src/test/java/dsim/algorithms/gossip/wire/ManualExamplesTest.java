@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Each dialect reads the examples that the manual gives for it.
 class ManualExamplesTest {
 
-    private static final Path MANUAL = Path.of("src/main/java/dsim/algorithms/gossip/README.md");
+    private static final Path MANUAL = Path.of("docs/gossip.md");
     private static final ImmutableMap<String, String> TYPES = ImmutableMap.of(
             "register",
             "Register",

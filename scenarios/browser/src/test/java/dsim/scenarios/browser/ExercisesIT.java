@@ -124,7 +124,7 @@ class ExercisesIT extends WithVisitor {
 
     @Test
     void theMenuBeginsWithTheLabsOfTheReadme() throws IOException, InterruptedException {
-        List<String> names = Pattern.compile("(?m)^\\| \\[(.*?)]\\(scenarios/docs/labs.md#")
+        List<String> names = Pattern.compile("(?m)^\\| \\[(.*?)]\\(algorithms/docs/(?!write-your-own)")
                 .matcher(Files.readString(Path.of("../README.md")))
                 .results()
                 .map(row -> row.group(1))

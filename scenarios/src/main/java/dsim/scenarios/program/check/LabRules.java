@@ -36,7 +36,7 @@ public final class LabRules {
             rule("{line: 'received (\\S+)', deliver: $1}", "exactly-once"),
             "arbitrage|pricefeed",
             "To judge the cycles that your own subscriber prints, use the assignment that"
-                    + " 'dsim new python lab --example assignment-forex' creates; see \"Arbitrage\" in labs.md.");
+                    + " 'dsim new python lab --example assignment-forex' creates; see \"Test your own solution\" in arbitrage.md.");
 
     private LabRules() {}
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the families do about blocks that they are shown. The oracle is what real nodes were seen to do (see the README of the algorithm). */
+/** What the families do about blocks that they are shown. The oracle is what real nodes were seen to do (see Misbehavior). */
 class SubmitBlockTest {
 
     private static final int HEIGHT = 151;

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The manners of the families, as real nodes were seen to have them: see the table in the README of the algorithm. */
+/** The manners of the families, as real nodes were seen to have them: see NodeProfile and Misbehavior. */
 class BitcoinPeerTest {
 
     private static final Address CALLER = Address.of("caller", 50_000);
