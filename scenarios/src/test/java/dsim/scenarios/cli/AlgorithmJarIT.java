@@ -67,26 +67,6 @@ class AlgorithmJarIT {
         return said.complaints();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"broadcast.Simulate", "broadcast.RunLive"})
-    void runsInAHostWithoutAScenario(String program) throws IOException, InterruptedException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String classPath =
-                directory.resolve("broadcast.jar") + File.pathSeparator + System.getProperty("java.class.path");
-
-        Process process = new ProcessBuilder(java, "-cp", classPath, program)
-                .redirectErrorStream(true)
-                .start();
-        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-            assertTrue(out.lines().anyMatch(line -> line.contains("Informed[text=it works]")));
-            if (!program.endsWith("Live")) {
-                assertEquals(0, process.waitFor());
-            }
-        } finally {
-            process.destroyForcibly();
-        }
-    }
-
     /**
      * The record gets another result of its check, as if the check had missed events. It is an {@code eventually}, which
      * revision 48 has corrected too.

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the programs of the README and of the page "Java API" as these pages say.
+/// Runs the programs of the page "Java API" as that page says.
 @Tag("packaged")
 @Tag("proof")
 class ApiPageIT {
@@ -28,7 +28,7 @@ class ApiPageIT {
 
     @Test
     void playsTheSameRallyInBothWorlds() throws Exception {
-        String player = source(Path.of("../README.md"), "record Player");
+        String player = source("record Player");
         List<String> rally = List.of("Ball[hits=1]", "Ball[hits=2]", "Ball[hits=3]");
 
         String simulated = run(player, "simulated");
@@ -39,7 +39,7 @@ class ApiPageIT {
         } finally {
             live.destroy();
         }
-        assertEquals(rally, firstWords(simulated.lines()));
+        assertEquals(rally, firstWords(simulated.lines().limit(rally.size())));
         assertEquals(simulated, run(player, "simulated"));
     }
 
@@ -48,11 +48,15 @@ class ApiPageIT {
     }
 
     @Test
-    void checksTheAnswerOfTheActor() throws Exception {
-        String right = source("class Peer");
+    void checksTheRally() throws Exception {
+        String right = source("record Player");
 
-        assertEquals("pass", run(right, ""));
-        assertEquals("fail", run(right.replace("new Pong(ping.number())", "new Pong(-1)"), ""));
+        assertEquals("pass: 3 of 3 hits", lastLine(run(right, "simulated")));
+        assertEquals("fail: 2 of 3 hits", lastLine(run(right.replace("hits() < 3", "hits() < 2"), "simulated")));
+    }
+
+    private static String lastLine(String text) {
+        return text.lines().toList().getLast();
     }
 
     @Test
@@ -108,11 +112,7 @@ class ApiPageIT {
     }
 
     private static String source(String part) throws IOException {
-        return source(Path.of("docs/api.md"), part);
-    }
-
-    private static String source(Path page, String part) throws IOException {
-        return Page.read(page).blocks().stream()
+        return Page.read(Path.of("docs/api.md")).blocks().stream()
                 .map(Page.Block::text)
                 .filter(text -> text.contains(part))
                 .findFirst()
