@@ -6,28 +6,9 @@ import java.util.Optional;
 
 /// A mean with its 95 % interval, by a method that suits the values; or the reason why they give none.
 ///
-/// Student's t fails where the mean depends on large values that a sample rarely contains. For skewed values, it is
-/// widened to the bootstrap-t interval, or with many values to Willink's interval.
-///
-/// Shares, and times that a timeout can prolong, have a known extreme. Their bound is computed as if one more run had
-/// that extreme value: it is a quantile of the mean under uniformly random weights (the bound of Gaffke, and of
-/// Learned-Miller and Thomas), approximated by the beta distribution of equal mean and variance. For values of 0 and 1
-/// that is exactly the interval of Clopper and Pearson.
-///
-/// The first rule that fits chooses the interval:
-///
-/// - Fewer than 10 values are too few.
-/// - Shares get Gaffke's bounds, with 0 and 1 as the extremes.
-/// - Equal values get no interval.
-/// - Values of 0 and 1 get the interval of Clopper and Pearson, if most are 0 or both occur at least 5 times.
-/// - If fewer than 5 values differ from the median, the values are too few.
-/// - Times that a timeout can prolong get Gaffke's upper bound. The extreme is one timeout longer than the longest run.
-/// - If the skewness is above 0.5 or below −0.5, Student's t is widened. If that moves an end beyond all values, they
-///   are too few.
-/// - All other values get Student's t.
-///
-/// If fewer than 10 values differ from the usual value, the interval is extended to include that value. If a metric is
-/// never negative, its interval does not go below 0.
+/// Student's t fails where the mean depends on large values that a sample rarely contains. `docs/statistics.md`
+/// describes the other methods, and the rules that choose one. For values of 0 and 1, Gaffke's bound is exactly the
+/// interval of Clopper and Pearson.
 public record MeanInterval(double mean, Optional<Interval> interval, Method method) {
 
     private static final double LEVEL = 0.95;

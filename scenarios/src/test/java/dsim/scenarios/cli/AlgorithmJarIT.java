@@ -11,8 +11,6 @@ import dsim.scenarios.testkit.Addresses;
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
-import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -23,25 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// Each transfer keeps only two segments in the network's queue, so several transfers share the bandwidth between them.
 /// If the link is cut, bytes that have not left the sender yet do not get through.
 ///
-/// While the window is full, small writes wait and are combined into larger segments.
-///
-/// The faults `lose` and `delay` affect only the first segment of a message, and only when it is first sent. For other
-/// faults, the report counts the affected segments.
-///
-/// The model follows Reno:
-///
-/// - Handshake. Connecting takes one round trip. If the SYN or its answer is lost, it is sent again after 1 s, 2 s, 4 s
-///   and so on.
-/// - Window. The window is the number of segments that may be unacknowledged at once. A new connection starts with a
-///   window of 10 segments.
-/// - Slow start. As long as the sender has enough data to fill its window, the window doubles with each round trip.
-///   After the first loss, the window grows by only one segment per round trip.
-/// - Loss. The sender repeats a lost segment as soon as a later segment is acknowledged. After a loss, the sender also
-///   halves its window, at most once per round trip.
-/// - Timeout. If a segment is lost and no later segment arrives, the sender times out after one round trip plus 200 ms.
-///   The sender then starts again with a window of one segment. With each further timeout, the sender waits twice as
-///   long, up to 120 s.
-///
 /// Unlike a real sender, this sender knows which segments are lost. It therefore never repeats a segment that is only
 /// late or out of order.
 public final class Flow {

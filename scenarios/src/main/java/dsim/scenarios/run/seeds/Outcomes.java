@@ -12,17 +12,7 @@ import java.util.function.Function;
 
 /// The outcomes of many runs, counted. `sweep`, `hunt`, `grade` and `@SimTest` get their verdict here.
 ///
-/// If no random fault had an effect, the run is left out: it counts neither as passed nor as failed. If all runs are
-/// left out, the result is vacuous. A run is also left out if a storm allows too little progress for a check, or if a
-/// planned fault delays the recovery beyond a moved deadline. But if that happens in more than half of the runs, the
-/// result is vacuous.
-///
-/// A random fault may already have crashed a planned fault's target. So each planned fault needs an effect in only one
-/// run.
-///
-/// With random faults, `sweep` and `@SimTest` pass even if up to half of the counted runs are vacuous. A sweep judges
-/// each combination of varied values separately. No exception covers an ambiguous leader id, or connected nodes that
-/// never recover after a moved deadline.
+/// The rules are in `docs/checks.md`, under "The verdict of many runs".
 ///
 /// @param stalled how many of the runs are left out because a storm allowed no progress
 /// @param suspicious how many of the vacuous runs may hide a failure
