@@ -138,7 +138,7 @@ class ArbitrageNumbersTest {
                 """);
 
         assertTrue(simulated.sentence("USD → EUR").contains("2 days"));
-        assertEquals("3 0.001 0.1", numbersIn(simulated.sentence("rounding")));
+        assertEquals("3 0.001 0.1", numbersIn(simulated.sentence("rounded prices")));
         assertTrue(PrintedRun.of(directory, 0, "live arbitrage --offline prices.csv")
                 .sentence("USD → EUR")
                 .contains("2020-01-08"));
