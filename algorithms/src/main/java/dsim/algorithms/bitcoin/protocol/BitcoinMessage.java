@@ -3,12 +3,14 @@ package dsim.algorithms.bitcoin.protocol;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.ByteString;
 import dsim.algorithm.advice.MaybeForeign;
+import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.document.Numbers;
 import dsim.trace.Captioned;
 import dsim.trace.Routine;
+import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -222,6 +224,14 @@ public sealed interface BitcoinMessage {
         @Override
         public Optional<ByteString> foreignBytes() {
             return error == FrameError.NO_MAGIC ? Optional.of(bytes) : Optional.empty();
+        }
+
+        /// The network that the first four bytes name, if the frame was refused because it belongs to another network.
+        public Optional<BitcoinNetwork> otherNetwork() {
+            return error == FrameError.OTHER_NETWORK
+                    ? BitcoinNetwork.ofMagic(
+                            ByteBuffer.wrap(bytes.toByteArray()).getInt())
+                    : Optional.empty();
         }
 
         @Override
