@@ -21,8 +21,8 @@ public record PageFiles(Console console, ResultFile page, Function<Document, Str
     ///
     /// @param keepsCopies whether to keep the earlier page and its data as copies
     public void write(Document report, boolean keepsCopies) {
-        try (SpooledText json = new SpooledText();
-                SpooledText csv = new SpooledText()) {
+        try (Spool json = new Spool();
+                Spool csv = new Spool()) {
             Map<String, ByteSource> data = new LinkedHashMap<>();
             JsonPrinter.print(report, json);
             data.put(".json", json.bytes());

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// Captures the messages of a run as pcapng, the format of Wireshark (M. Tüxen and others, _PCAP Now Generic Capture
 /// File Format_, draft-ietf-opsawg-pcapng): the frames of the protocol in UDP or TCP over IPv4, as they leave their
@@ -58,7 +59,6 @@ public final class PacketCapture implements TraceSink {
     private final EventFilter filter;
     private final MessageIdentity.Counter identities = new MessageIdentity.Counter();
     private final List<Message> messages = new ArrayList<>();
-    private final ByteArrayOutputStream file = new ByteArrayOutputStream();
     private final Map<Address, Integer> hosts = new LinkedHashMap<>();
     private final Map<Link, Integer> sequences = new LinkedHashMap<>();
     private long sent;
@@ -91,8 +91,8 @@ public final class PacketCapture implements TraceSink {
         return Numbers.grouped(messages.size()) + " of " + Numbers.grouped(sent) + " messages";
     }
 
-    /// The file of the finished run.
-    public byte[] file(Scenario scenario) {
+    /// Writes the file of the finished run. It can have hundreds of megabytes, so it is passed on block by block.
+    public void write(Scenario scenario, Consumer<byte[]> blocks) {
         Map<Address, Transport<?>> transports = new LinkedHashMap<>();
         for (Group group : scenario.groups()) {
             Transport<?> transport = group.program().transport();
@@ -100,14 +100,14 @@ public final class PacketCapture implements TraceSink {
         }
         transports.keySet().forEach(this::host);
         messages.forEach(message -> host(message.to()));
-        block(
+        blocks.accept(block(
                 SECTION_BLOCK,
                 body(16).putInt(BYTE_ORDER)
                         .putShort((short) 1)
                         .putShort((short) 0)
                         .putLong(-1),
-                scenario.name() + ": " + extent());
-        block(
+                scenario.name() + ": " + extent()));
+        blocks.accept(block(
                 INTERFACE_BLOCK,
                 body(20).putShort(RAW_IP)
                         .putShort((short) 0)
@@ -116,8 +116,8 @@ public final class PacketCapture implements TraceSink {
                         .putShort((short) 1)
                         .putInt(NANOSECONDS)
                         .putInt(0),
-                "");
-        names();
+                ""));
+        blocks.accept(names());
         Map<Link, Codec<?>> codecs = new LinkedHashMap<>();
         for (Message message : messages) {
             Link link = new Link(message.identity().from(), message.to());
@@ -129,10 +129,10 @@ public final class PacketCapture implements TraceSink {
                         message,
                         link,
                         isDatagram ? Transport.Kind.DATAGRAM : transport.kind(),
-                        frame(codec, message.content()));
+                        frame(codec, message.content()),
+                        blocks);
             }
         }
-        return file.toByteArray();
     }
 
     private int host(Address node) {
@@ -148,7 +148,7 @@ public final class PacketCapture implements TraceSink {
 
     // ---- packets
 
-    private void packets(Message message, Link link, Transport.Kind kind, byte[] frame) {
+    private void packets(Message message, Link link, Transport.Kind kind, byte[] frame, Consumer<byte[]> blocks) {
         int begin = 0;
         do {
             byte[] data = Arrays.copyOfRange(frame, begin, Math.min(frame.length, begin + DATA_MAX));
@@ -161,7 +161,7 @@ public final class PacketCapture implements TraceSink {
                     .putInt(packet.length)
                     .putInt(packet.length)
                     .put(packet);
-            block(PACKET_BLOCK, body, message.identity().toString());
+            blocks.accept(block(PACKET_BLOCK, body, message.identity().toString()));
             begin += DATA_MAX;
         } while (begin < frame.length && kind == Transport.Kind.STREAM);
     }
@@ -204,7 +204,7 @@ public final class PacketCapture implements TraceSink {
 
     // ---- blocks
 
-    private void names() {
+    private byte[] names() {
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         hosts.forEach((node, host) -> {
             byte[] name = node.host().getBytes(StandardCharsets.UTF_8);
@@ -217,7 +217,7 @@ public final class PacketCapture implements TraceSink {
                     .put(name)
                     .array());
         });
-        block(NAMES_BLOCK, body(records.size() + 4).put(records.toByteArray()), "");
+        return block(NAMES_BLOCK, body(records.size() + 4).put(records.toByteArray()), "");
     }
 
     private static ByteBuffer body(int length) {
@@ -228,7 +228,7 @@ public final class PacketCapture implements TraceSink {
         return length + 3 & ~3;
     }
 
-    private void block(int type, ByteBuffer body, String comment) {
+    private static byte[] block(int type, ByteBuffer body, String comment) {
         byte[] text = comment.getBytes(StandardCharsets.UTF_8);
         int options = text.length == 0 ? 0 : 8 + padded(text.length);
         int length = 12 + body.capacity() + options;
@@ -239,6 +239,6 @@ public final class PacketCapture implements TraceSink {
             block.putShort(COMMENT).putShort((short) text.length).put(text);
         }
         block.putInt(length - 4, length);
-        file.writeBytes(bytes);
+        return bytes;
     }
 }

@@ -213,6 +213,7 @@ class ExportCommandTest {
 
         assertEquals(ExitCode.USAGE, said.exitCode());
         assertTrue(said.complaints().contains("the log has more than 50 MB after "), said.err());
+        assertEquals("", said.out());
     }
 
     @ParameterizedTest

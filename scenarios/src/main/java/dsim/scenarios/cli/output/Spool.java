@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /// The content of an output, which is printed in pieces. A large content waits in a temporary file.
-final class SpooledText implements Consumer<String>, AutoCloseable {
+final class Spool implements Consumer<String>, AutoCloseable {
 
     private static final int MEMORY_BYTES = 8 << 20;
 
@@ -17,8 +17,12 @@ final class SpooledText implements Consumer<String>, AutoCloseable {
 
     @Override
     public void accept(String piece) {
+        add(piece.getBytes(StandardCharsets.UTF_8));
+    }
+
+    void add(byte[] piece) {
         try {
-            spool.write(piece.getBytes(StandardCharsets.UTF_8));
+            spool.write(piece);
         } catch (IOException e) {
             throw new UsageException("a temporary file could not be written: " + IoErrors.of(e));
         }
