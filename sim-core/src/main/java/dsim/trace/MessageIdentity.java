@@ -20,7 +20,23 @@ public record MessageIdentity(Address from, Address to, String type, long number
 
         private static final int FIRST_EPHEMERAL_PORT = 49152;
 
-        private record Kind(Address from, Address to, String type) {}
+        /// The generated `equals` and `hashCode` would be slow until Java has optimized them, and each message needs
+        /// both.
+        private record Kind(Address from, Address to, String type) {
+
+            @Override
+            public boolean equals(Object other) {
+                return other instanceof Kind that
+                        && from.equals(that.from)
+                        && to.equals(that.to)
+                        && type.equals(that.type);
+            }
+
+            @Override
+            public int hashCode() {
+                return 31 * (31 * from.hashCode() + to.hashCode()) + type.hashCode();
+            }
+        }
 
         private final Map<Kind, Long> sent = new HashMap<>();
 

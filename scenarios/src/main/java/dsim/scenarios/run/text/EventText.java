@@ -1,5 +1,6 @@
 package dsim.scenarios.run.text;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.actor.Wrapper;
@@ -25,7 +26,11 @@ import java.util.stream.Stream;
 /// Formats trace events. Simulated nodes are shown by host name, without the port.
 public final class EventText {
 
-    private static final Pattern VIRTUAL_ADDRESS = Pattern.compile("(?<!\\w\\.)\\b([A-Za-z][A-Za-z0-9_-]*):1\\b");
+    private static final String SIMULATED_PORT = ":1";
+    private static final CharMatcher LETTER = CharMatcher.inRange('a', 'z').or(CharMatcher.inRange('A', 'Z'));
+    private static final CharMatcher WORD = LETTER.or(CharMatcher.anyOf("0123456789_"));
+    private static final CharMatcher NAME = WORD.or(CharMatcher.is('-'));
+    private static final CharMatcher DOT = CharMatcher.is('.');
     private static final Pattern DURATION = Pattern.compile("\\bPT(?:-?[0-9.]+[HMS])+");
 
     private EventText() {}
@@ -143,11 +148,40 @@ public final class EventText {
     /// The text of a subject for people: nodes by name instead of address, durations as in scenario files, optional
     /// values without their wrapper.
     public static String readable(String subject) {
-        String text = VIRTUAL_ADDRESS.matcher(subject).replaceAll("$1");
+        String text = withoutSimulatedPorts(subject);
         if (text.contains("PT")) {
             text = DURATION.matcher(text).replaceAll(found -> duration(found.group()));
         }
         return text.contains("Optional") ? withoutOptionals(text) : text;
+    }
+
+    /// Shortens `p3:1` to `p3`. A page has megabytes of such texts, for which a regular expression is too slow.
+    private static String withoutSimulatedPorts(String text) {
+        StringBuilder result = new StringBuilder();
+        int copied = 0;
+        for (int port = text.indexOf(SIMULATED_PORT); port >= 0; port = text.indexOf(SIMULATED_PORT, port + 1)) {
+            int end = port + SIMULATED_PORT.length();
+            if (!isAt(WORD, text, end) && endsWithNode(text, port)) {
+                result.append(text, copied, port);
+                copied = end;
+            }
+        }
+        return copied == 0 ? text : result.append(text, copied, text.length()).toString();
+    }
+
+    /// Whether the name of a node ends before a position. It begins with a letter, and is no part of a domain name.
+    private static boolean endsWithNode(String text, int end) {
+        for (int begin = end - 1; isAt(NAME, text, begin); begin--) {
+            boolean isInDomain = isAt(DOT, text, begin - 1) && isAt(WORD, text, begin - 2);
+            if (isAt(LETTER, text, begin) && !isAt(WORD, text, begin - 1) && !isInDomain) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isAt(CharMatcher wanted, String text, int index) {
+        return index >= 0 && index < text.length() && wanted.matches(text.charAt(index));
     }
 
     private static String duration(String text) {

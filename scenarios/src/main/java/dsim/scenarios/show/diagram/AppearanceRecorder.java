@@ -97,6 +97,7 @@ final class AppearanceRecorder {
     OptionalLong endNanos = OptionalLong.empty();
 
     private final List<Function<TraceEvent, Map<Address, Appearance>>> sources = new ArrayList<>();
+    private final List<TimedAppearances> timedSources = new ArrayList<>();
     private final Set<String> ownNodes = new HashSet<>();
     private Terms terms = Terms.USUAL;
 
@@ -123,19 +124,22 @@ final class AppearanceRecorder {
     /// No longer asks the algorithms, whose pictures assume that they see every node.
     void stopListening() {
         sources.clear();
+        timedSources.clear();
     }
 
     private <C extends Record> void add(AlgorithmDefinition<C, ?, ?> algorithm, Scenario scenario) {
-        sources.add(algorithm.appearances(scenario.deployment(algorithm)));
+        Function<TraceEvent, Map<Address, Appearance>> source = algorithm.appearances(scenario.deployment(algorithm));
+        sources.add(source);
+        if (source instanceof TimedAppearances timed) {
+            timedSources.add(timed);
+        }
     }
 
     /// Returns an event that stands for the next change that time alone brings about, up to an instant.
     Optional<TraceEvent> tickUntil(long nanos) {
         long next = Long.MAX_VALUE;
-        for (Object source : sources) {
-            if (source instanceof TimedAppearances timed) {
-                next = Math.min(next, timed.nextChangeNanos().orElse(Long.MAX_VALUE));
-            }
+        for (TimedAppearances timed : timedSources) {
+            next = Math.min(next, timed.nextChangeNanos().orElse(Long.MAX_VALUE));
         }
         return next <= nanos
                 ? Optional.of(new TraceEvent().set(TraceEvent.Kind.TIMER, next, TraceEvent.noNode(), ""))
@@ -177,7 +181,10 @@ final class AppearanceRecorder {
             changed.add(Map.entry(event.node(), Appearance.of("")));
         }
         for (Function<TraceEvent, Map<Address, Appearance>> source : sources) {
-            source.apply(event).forEach((node, appearance) -> changed.add(Map.entry(node, appearance)));
+            Map<Address, Appearance> looks = source.apply(event);
+            if (!looks.isEmpty()) {
+                looks.forEach((node, appearance) -> changed.add(Map.entry(node, appearance)));
+            }
         }
         return changed;
     }

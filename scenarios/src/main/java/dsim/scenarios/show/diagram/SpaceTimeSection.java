@@ -8,6 +8,7 @@ import dsim.document.Numbers;
 import dsim.document.SpaceTime;
 import dsim.fault.FaultKind;
 import dsim.fault.plan.FaultPeriod;
+import dsim.random.Mix;
 import dsim.scenarios.run.NodeSpan;
 import dsim.scenarios.run.RoleChange;
 import dsim.scenarios.run.RunResult;
@@ -114,7 +115,8 @@ final class SpaceTimeSection {
             if (kind == Kind.SEND) {
                 links.putVarint(nodeNames.position(event.peer));
                 names.putVarint(event.name);
-                long key = ((long) node << 40) + ((long) event.peer << 16) + event.name;
+                // A browser's hash map looks only at the lowest bits of a key.
+                long key = Mix.finish(((long) node << 40) + ((long) event.peer << 16) + event.name);
                 int rise = event.number - numbers.getOrDefault(key, 0); // the numbers begin again with each connection
                 steps.putVarint(rise << 1 ^ rise >> 31);
                 numbers.put(key, event.number);

@@ -66,7 +66,7 @@ public final class Narrator {
     /// Like [#sentence], but an exercise gets the steps of its working, of which an event may complete several.
     public List<String> steps(TraceEvent event) {
         Optional<String> usual = sentence(event);
-        return terms.steps(event).orElseGet(() -> usual.stream().toList());
+        return terms.steps(event).orElse(usual.isPresent() ? List.of(usual.get()) : List.of());
     }
 
     /// The sentence about the next event, without a full stop; empty if there is nothing to say.
@@ -74,12 +74,18 @@ public final class Narrator {
         return switch (event.kind()) {
             case FAULT -> ofNetwork(event);
             case FAULT_END -> ofNetwork(event).map(fault -> "this fault ends: " + fault);
-            default ->
-                Optional.ofNullable(voices.get(event.node())).flatMap(voice -> {
-                    Optional<String> usual = ofHost(event);
-                    return voice.sentence().apply(event).or(() -> usual);
-                });
+            default -> ofNode(event);
         };
+    }
+
+    private Optional<String> ofNode(TraceEvent event) {
+        Voice voice = voices.get(event.node());
+        if (voice == null) {
+            return Optional.empty();
+        }
+        Optional<String> usual = ofHost(event);
+        Optional<String> own = voice.sentence().apply(event);
+        return own.isPresent() ? own : usual;
     }
 
     /// Receives the [nodes][dsim.trace.TraceSink#onPartsOfFault] that the fault of the next event has hit.

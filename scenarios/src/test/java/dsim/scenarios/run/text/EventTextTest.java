@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.ScenarioRun;
@@ -11,8 +12,10 @@ import dsim.trace.MessageIdentity;
 import dsim.trace.MessagesInFlight;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +31,18 @@ class EventTextTest {
             """)
     void isReadable(String subject, String readable) {
         assertEquals(readable, EventText.readable(subject));
+    }
+
+    /// The oracle is a regular expression. It is asked for every string of up to six of these pieces.
+    @Test
+    void removesOnlyThePortsOfSimulatedNodes() {
+        Pattern node = Pattern.compile("(?<!\\w\\.)\\b([A-Za-z][A-Za-z0-9_-]*):1\\b");
+        List<String> pieces = List.of("", "p", "3", "_", "-", ".", " ", ":1");
+
+        for (List<String> parts : Lists.cartesianProduct(Collections.nCopies(6, pieces))) {
+            String text = String.join("", parts);
+            assertEquals(node.matcher(text).replaceAll("$1"), EventText.readable(text), text);
+        }
     }
 
     /** All events of a message name it as a fault does, also those of its second copy. */
