@@ -53,9 +53,6 @@ import java.util.Set;
 /// The node does not support encryption (BIP 324), and it answers a request for a compact block with the whole block.
 /// It accepts up to 256 connections, keeps up to 2,000 received blocks or 64 MiB, and sends at most 16 MiB in one
 /// answer.
-///
-/// The Bitcoin programs bitcoinj 0.17.1 and bcoin 1.0.2 can download all main-network blocks that dsim's node serves.
-/// To do the same with Bitcoin Knots 29.4.3, start Knots with `-minimumchainwork=00`, and dsim with `--family knots`.
 public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
 
     private static final Duration BLOCKS_WITHIN = Duration.ofSeconds(60);
