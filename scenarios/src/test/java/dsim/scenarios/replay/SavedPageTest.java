@@ -264,6 +264,63 @@ class SavedPageTest {
         for (String page : List.of("page.html", "again.html")) {
             assertFalse(read(page).contains("dsim-record"), page);
             assertFalse(read(page).contains("replay " + page), page);
+            assertEquals(List.of("programs"), reasonsToRefuse(page));
         }
+    }
+
+    @Test
+    void ofALiveRunIsRefusedForThatReasonAlone() {
+        dsim().run("serve clock --listen 127.0.0.1:0 --for 1ms --record run.rec --html live.html")
+                .assertSays(ExitCode.OK);
+        dsim().run("replay run.rec --html again.html").assertSays(ExitCode.OK);
+
+        assertEquals(List.of("--record"), reasonsToRefuse("live.html"));
+        assertEquals(List.of("--record"), reasonsToRefuse("again.html"));
+    }
+
+    @Test
+    void ofALiveScenarioIsRefusedForThatReasonAlone() throws IOException {
+        write("quiet.yaml", "stop: {at: 1ms}\nnodes: {p: {run: bully, count: 2}}\n");
+        dsim().run("live run quiet.yaml --html page.html");
+
+        assertEquals(List.of("--record"), reasonsToRefuse("page.html"));
+    }
+
+    /// `--record` would be wrong advice, because `--offline` refuses it.
+    @Test
+    void ofAnOfflineRunIsRefusedForThatReasonAlone() throws IOException {
+        write("quotes.csv", "pair,price\nEURUSD,1.1\nGBPUSD,1.25\nEURGBP,0.9\n");
+        dsim().run("live arbitrage --offline quotes.csv --html page.html").assertSays(ExitCode.OK);
+
+        assertEquals(List.of("--offline"), reasonsToRefuse("page.html"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sweep ring --seeds 2", "hunt bully-leader-crash --seeds 2", "measure elections --sizes 4"})
+    void ofManyRunsIsRefusedForThatReasonAlone(String command) {
+        dsim().run(command + " --html page.html").assertSays(ExitCode.OK);
+
+        assertEquals(List.of("single"), reasonsToRefuse("page.html"));
+    }
+
+    @Test
+    void thatStatesNoKnownReasonIsRefusedWithoutAGuess() throws IOException {
+        write("other.html", "<!DOCTYPE html>\n<title>A report</title>\n");
+        write("later.html", "<!DOCTYPE html>\n<meta name=\"dsim-no-record\" content=\"FUTURE\">\n");
+
+        assertEquals(List.of(), reasonsToRefuse("other.html"));
+        assertEquals(List.of(), reasonsToRefuse("later.html"));
+    }
+
+    /// The key word of each reason that the refusal of a page names, and each release that it names.
+    private List<String> reasonsToRefuse(String page) {
+        Shell.Said said = dsim().run("replay " + page);
+        said.assertSays(ExitCode.USAGE, "contains no record");
+        return Pattern.compile("programs|--record|--offline|single|\\d+\\.\\d+\\.\\d+")
+                .matcher(said.err())
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
     }
 }
