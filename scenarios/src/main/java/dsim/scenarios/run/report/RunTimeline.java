@@ -2,7 +2,9 @@ package dsim.scenarios.run.report;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.document.ArrowDiagram.Arrow;
 import dsim.scenarios.run.NodeSpan;
@@ -15,7 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// Collects the data of a run's charts: downtimes of nodes, message counts by type over time, and delays. Memory is
 /// bounded, independent of the length of the run.
@@ -32,10 +34,13 @@ public final class RunTimeline implements TraceSink {
 
     private final List<NodeSpan> spans = new ArrayList<>();
     private final Map<Address, NodeSpan> open = new LinkedHashMap<>();
-    private final Map<String, long[]> sent = new TreeMap<>();
+    private final Map<String, long[]> sent = new HashMap<>();
     private long binNanos = FIRST_BIN_NANOS;
     private final Map<Long, Long> inFlight = new HashMap<>();
-    private final Map<Integer, Long> delays = new HashMap<>();
+
+    /// The number of delays in each bucket. The first bucket is for no delay at all.
+    private final long[] delays = new long[1 + Long.SIZE * STEPS_PER_OCTAVE];
+
     private long delivered;
     private final MessageArrows arrows = new MessageArrows();
 
@@ -93,12 +98,12 @@ public final class RunTimeline implements TraceSink {
         Long since = inFlight.remove(event.message());
         if (since != null) {
             delivered++;
-            delays.merge(step(event.timeNanos() - since), 1L, Long::sum);
+            delays[bucket(event.timeNanos() - since)]++;
         }
     }
 
-    private static int step(long nanos) {
-        return nanos <= 0 ? -1 : (int) StrictMath.rint(StrictMath.log((double) nanos) / LN_2 * STEPS_PER_OCTAVE);
+    private static int bucket(long nanos) {
+        return nanos <= 0 ? 0 : 1 + (int) StrictMath.rint(StrictMath.log((double) nanos) / LN_2 * STEPS_PER_OCTAVE);
     }
 
     /// The periods in which nodes were down or paused, sorted by end; open periods are last.
@@ -113,9 +118,7 @@ public final class RunTimeline implements TraceSink {
 
     /// The number of messages sent in each time bin, by type.
     ImmutableMap<String, long[]> sent() {
-        ImmutableMap.Builder<String, long[]> copy = ImmutableMap.builder();
-        sent.forEach((type, counts) -> copy.put(type, Arrays.copyOf(counts, BINS)));
-        return copy.buildOrThrow();
+        return ImmutableSortedMap.copyOf(Maps.transformValues(sent, long[]::clone));
     }
 
     /// The length of a time bin.
@@ -125,22 +128,21 @@ public final class RunTimeline implements TraceSink {
 
     /// Delays in nanoseconds, ascending.
     double[] delays() {
-        return delays.keySet().stream()
-                .sorted()
-                .mapToDouble(step -> step < 0 ? 0 : StrictMath.exp((double) step / STEPS_PER_OCTAVE * LN_2))
+        return usedBuckets()
+                .mapToDouble(
+                        bucket -> bucket == 0 ? 0 : StrictMath.exp((double) (bucket - 1) / STEPS_PER_OCTAVE * LN_2))
                 .toArray();
     }
 
     /// The cumulative distribution at each of the [#delays].
     double[] shares() {
-        double[] shares = new double[delays.size()];
-        long sum = 0;
-        int i = 0;
-        for (long count : new TreeMap<>(delays).values()) {
-            sum += count;
-            shares[i] = (double) sum / delivered;
-            i++;
-        }
-        return shares;
+        return usedBuckets()
+                .mapToDouble(
+                        bucket -> (double) Arrays.stream(delays, 0, bucket + 1).sum() / delivered)
+                .toArray();
+    }
+
+    private IntStream usedBuckets() {
+        return IntStream.range(0, delays.length).filter(bucket -> delays[bucket] > 0);
     }
 }
