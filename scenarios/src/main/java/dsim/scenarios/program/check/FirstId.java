@@ -21,7 +21,8 @@ import java.util.Set;
 
 /// Finds out whether n programs number themselves from 0 or from 1, if neither a rule nor an argument gives their ids.
 /// A printed 0 or n proves the numbering. But a program may also print 0 for "no leader". So the n counts more, and a
-/// 0 proves nothing if a program gives it up while the first node, which it would mean, is still running.
+/// 0 proves nothing if a program cannot mean the first node by it: the program begins with the 0 before it has received
+/// any message, turns to it while the first node is down, or gives it up although the first node has kept running.
 public final class FirstId {
 
     /// The evidence behind each statement that names a program as the leader.
@@ -46,11 +47,21 @@ public final class FirstId {
 
     private boolean hasPrintedZero;
     private boolean isZeroNobody;
+
+    /// The first node may begin with its own id or with "no leader". Only the words of another node show which it was.
+    private boolean hasOtherSpoken;
+
     private Optional<Address> first = Optional.empty();
-    private boolean hasFirstStopped;
+    private boolean isFirstDown;
+
+    /// The nodes that have received a message, or have named another leader than 0, since their start.
+    private final Set<Address> informed = new HashSet<>();
 
     /// The nodes whose last word was 0.
     private final Set<Address> followingZero = new HashSet<>();
+
+    /// The followers of 0 that have a reason to give it up, because the first node has stopped.
+    private final Set<Address> abandoned = new HashSet<>();
 
     /// The last printed id that fits both numberings.
     private Optional<Integer> ambiguous = Optional.empty();
@@ -70,7 +81,11 @@ public final class FirstId {
                                 || config.leadsWithoutId());
     }
 
-    /// Follows an event. The [Numberings] must have noted it already.
+    void onDelivery(Address receiver) {
+        informed.add(receiver);
+    }
+
+    /// Follows a change of state. The [Numberings] must have noted it already.
     void on(TraceEvent event) {
         if (isSettled) {
             return;
@@ -92,19 +107,41 @@ public final class FirstId {
         } else if (event.kind() == TraceEvent.Kind.CRASH
                 || event.kind() == TraceEvent.Kind.PAUSE
                 || event.subject() instanceof ProgramObservation.Exited) {
-            hasFirstStopped |= first.equals(Optional.of(node));
+            onStop(node, event.kind() == TraceEvent.Kind.PAUSE);
+        } else if (event.kind() == TraceEvent.Kind.START || event.kind() == TraceEvent.Kind.RESUME) {
+            isFirstDown &= !isFirst(node);
+        }
+    }
+
+    private boolean isFirst(Address node) {
+        return first.equals(Optional.of(node));
+    }
+
+    private void onStop(Address node, boolean keepsMemory) {
+        if (isFirst(node)) {
+            isFirstDown = true;
+            abandoned.addAll(followingZero);
+        }
+        if (!keepsMemory) {
+            informed.remove(node);
             followingZero.remove(node);
+            abandoned.remove(node);
         }
     }
 
     private void onPrinted(Address node, int id) {
+        boolean isUnexplained;
         if (id == 0) {
-            followingZero.add(node);
-        } else if (followingZero.remove(node) && !hasFirstStopped && !first.equals(Optional.of(node))) {
-            isZeroNobody = true; // only the first node itself may have led alone, before it met the others
+            isUnexplained = followingZero.add(node) && (isFirstDown || !informed.contains(node));
+            hasPrintedZero = true;
+        } else {
+            isUnexplained = followingZero.remove(node) && !abandoned.remove(node);
+            informed.add(node);
         }
+        hasOtherSpoken |= !isFirst(node);
+        isZeroNobody |= isUnexplained && !isFirst(node); // the first node may lead alone, until it meets the others
         isSettled = id == numberings.highestNumber();
-        hasPrintedZero |= id == 0;
+
         if (id > 0 && id < numberings.highestNumber()) {
             ambiguous = Optional.of(id);
         }
@@ -113,7 +150,7 @@ public final class FirstId {
     private State stateOfEvidence() {
         if (isSettled || numberings.areInArguments()) {
             return State.AS_ASSUMED;
-        } else if (hasPrintedZero && !isZeroNobody) {
+        } else if (hasPrintedZero && hasOtherSpoken && !isZeroNobody) {
             return State.ZERO;
         }
         return ambiguous.isPresent() ? State.UNKNOWN : State.AS_ASSUMED;

@@ -1,9 +1,11 @@
 package dsim.scenarios.program.check;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Range;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import com.google.common.primitives.Ints;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
@@ -13,7 +15,6 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
 import dsim.scenarios.program.watch.Identities;
-import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,7 +32,7 @@ import java.util.Set;
 /// verdict on which the readings differ is [in doubt][#doubtAboutNumbers], until a leader confirms its number, or a
 /// second leader is followed under another node's number too. For programs that never say `self`, [FirstId] decides
 /// whether the ids begin at 0.
-final class LeaderReadings implements RoleTracker, StateSink, Doubt.Source {
+final class LeaderReadings implements RoleTracker, Doubt.Source {
 
     /// The leader that a program names since some time, and the leader that it had named before.
     private record Statement(String leader, long sinceNanos, String former) {
@@ -43,6 +44,9 @@ final class LeaderReadings implements RoleTracker, StateSink, Doubt.Source {
 
     /// The ports that a program may bind without privileges.
     private static final Range<Integer> PORTS = Range.closed(1024, 65_535);
+
+    private static final ImmutableSet<TraceEvent.Kind> KINDS =
+            Sets.immutableEnumSet(Sets.union(STATE_CHANGES, ImmutableSet.of(TraceEvent.Kind.DELIVER)));
 
     private final Numberings numberings;
     private final Leaders byNumbers;
@@ -110,7 +114,21 @@ final class LeaderReadings implements RoleTracker, StateSink, Doubt.Source {
     }
 
     @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return KINDS;
+    }
+
+    @Override
+    public boolean readsSizes() {
+        return false;
+    }
+
+    @Override
     public void on(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.DELIVER) {
+            firstId.onDelivery(event.node());
+            return;
+        }
         if (event.timeNanos() > nowNanos && lastingConflict.isEmpty()) {
             lastingConflict = conflict;
         }

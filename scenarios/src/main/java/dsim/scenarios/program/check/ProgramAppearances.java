@@ -53,7 +53,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
         boolean isChange = TraceSink.STATE_CHANGES.contains(event.kind())
                 && !(event.subject() instanceof ProgramObservation.Output);
-        if (isChange) {
+        if (isChange || event.kind() == TraceEvent.Kind.DELIVER) {
             leaders.on(event);
         }
         boolean wasOverdue = handovers.isOverdue();

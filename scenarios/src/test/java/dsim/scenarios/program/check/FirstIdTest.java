@@ -18,11 +18,20 @@ import tools.jackson.databind.json.JsonMapper;
 /// Four programs print the leaders of a script, one each second. Their first argument is a port, which is no id.
 class FirstIdTest {
 
-    /// Each step of the script is one id for all programs, or else one digit for each program.
+    /// Each step of the script is one id for all programs, or else one digit for each program. In the step
+    /// `greet`, the programs hear from each other.
     private static final String PROGRAM = """
             for step in sys.argv[2].split("x")[1:]:
                 if step == "end":
                     sys.exit()
+                if step == "greet":
+                    s = socket.socket(type=socket.SOCK_DGRAM)
+                    s.bind(("", int(sys.argv[1])))
+                    time.sleep(0.1)
+                    for port in range(6001, 6005):
+                        s.sendto(b"HELLO", ("localhost", port))
+                    time.sleep(0.1)
+                    continue
                 print("Leader is", step[int(sys.argv[1]) - 6001] if len(step) == 4 else step)
                 socket.socket(type=socket.SOCK_DGRAM).sendto(b"COORDINATOR", ("localhost", 9))
                 time.sleep(1)
@@ -53,8 +62,8 @@ class FirstIdTest {
             x3x4         | eventually: leader-agreed, within: 3s | pass
             x3x0         | eventually: leader-agreed, within: 3s | pass
             x1133        | finally: leader-agreed                | fail
-            x0033        | finally: leader-agreed                | fail
-            x0033        | always: at-most-one-leader            | fail
+            xgreetx0033  | finally: leader-agreed                | fail
+            xgreetx0033  | always: at-most-one-leader            | fail
             x1233        | always: at-most-one-leader            | vacuous
             x1233x1233x4 | always: at-most-one-leader            | fail
             x1233x3x4    | always: at-most-one-leader            | vacuous
@@ -75,6 +84,28 @@ class FirstIdTest {
         assertTrue(run.at("/faults/0/effect").asString().endsWith(crashed), run::toString);
         assertEquals(
                 crashed.isEmpty() ? "vacuous" : "pass", run.required("verdict").asString());
+    }
+
+    /// Nobody can know a leader before it has heard from anybody, so these programs mean "no leader" by their 0.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            x0     | expect: [{finally: leader-agreed}]
+            x0x3   | faults: [{at: 500ms, crash: p1}], expect: [{finally: leader-agreed}]
+            x0x0x4 | faults: [{at: 500ms, crash: leader}]
+            x3x0x2 | faults: [{at: 500ms, crash: p1}], expect: [{finally: leader-agreed}]
+            """)
+    void takesNoZeroForALeaderThatThePrinterCannotKnow(String script, String rest) throws IOException {
+        JsonNode run = run(script, rest.replace("], ", "]\n"));
+
+        assertEquals("vacuous", run.required("verdict").asString(), run::toString);
+    }
+
+    @Test
+    void followsTheLowestIdThroughItsCrash() throws IOException {
+        JsonNode run = run("xgreetx0x0x1", "faults: [{at: 1500ms, crash: leader}]\nexpect: [{finally: leader-agreed}]");
+
+        assertEquals("pass", run.required("verdict").asString(), run::toString);
+        assertTrue(run.at("/checks/0/says").asString().contains("p2 leads"), run::toString);
     }
 
     /// With ids from 0, the nodes follow the dead p4 from 1 s to 2 s, and agree in the other 4 of the 5 seconds.
