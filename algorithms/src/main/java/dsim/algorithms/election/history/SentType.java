@@ -46,6 +46,7 @@ final class SentType {
     private final Set<Direction> directions = new HashSet<>();
 
     private long count;
+    private long lost;
     private boolean hasRepliedAtOnce;
     private boolean hasLateReply;
 
@@ -75,6 +76,10 @@ final class SentType {
             hasLateReply |= request == null;
         }
         return isReply;
+    }
+
+    void onLost() {
+        lost++;
     }
 
     String name() {
@@ -112,7 +117,8 @@ final class SentType {
                 .mapToLong(requests::count)
                 .sum();
         return isMost(answers, request.count)
-                || (request.is(ElectionCost.ELECTION) && 2 * answers > Math.max(request.count, count - toProbes));
+                || (request.is(ElectionCost.ELECTION)
+                        && 2 * answers > Math.max(request.count - request.lost, count - toProbes));
     }
 
     /// Whether this type answers ELECTIONs, although other messages, such as the winner's announcement, come first.

@@ -26,6 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the messages whose names do not tell [ElectionVerbs] their part in an election. Bully's answer to an ELECTION
 /// counts under any name, and a [poll][LeaderPolls] never counts. For the other unknown types, this class says whether
@@ -52,13 +53,22 @@ public final class UncountedMessages implements TraceSink {
     public static final String CONTINUED = "Continued";
 
     private static final ImmutableSet<TraceEvent.Kind> KINDS = Sets.immutableEnumSet(
-            TraceEvent.Kind.SEND, TraceEvent.Kind.DROP, TraceEvent.Kind.START, TraceEvent.Kind.CRASH);
+            TraceEvent.Kind.SEND,
+            TraceEvent.Kind.DELIVER,
+            TraceEvent.Kind.DROP,
+            TraceEvent.Kind.START,
+            TraceEvent.Kind.CRASH);
     private static final int NAMED_MAX = 16;
 
     private final Map<String, SentType> types = new LinkedHashMap<>();
     private final SentType poll = new SentType("", Optional.of("POLL"));
     private final Map<Direction, SentType> unanswered = new HashMap<>();
+
+    /// The ELECTIONs that were not lost.
     private final Multiset<Direction> elections = HashMultiset.create();
+
+    /// The name of the latest poll in each direction, unless an announcement has followed it.
+    private final Map<Direction, String> latestPolls = new HashMap<>();
 
     /// The nodes that have sent or received an ELECTION or an announcement. Other nodes are servers, such as a
     /// registry.
@@ -69,6 +79,7 @@ public final class UncountedMessages implements TraceSink {
 
     private final ElectionRoutes routes = new ElectionRoutes();
     private final CalmTraffic calm = new CalmTraffic();
+    private final PollReplies replies = new PollReplies();
     private final Predicate<Object> isFollowed;
     private final LeaderPolls polls;
     private final BooleanSupplier hasLeader;
@@ -108,10 +119,7 @@ public final class UncountedMessages implements TraceSink {
             case START -> {
                 routes.onCrashOrStart();
                 calm.onStart(event.timeNanos());
-                unanswered
-                        .entrySet()
-                        .removeIf(each -> each.getValue().equals(poll)
-                                && each.getKey().to().equals(event.node()));
+                replies.onStart(event.node());
             }
             case CRASH -> {
                 routes.onCrashOrStart();
@@ -124,15 +132,47 @@ public final class UncountedMessages implements TraceSink {
                     typesOfActors.add(MessageTypes.nameOf(event.subject()));
                 }
             }
+            case DELIVER -> onArrival(event);
             case DROP -> {
-                SentType type =
-                        isFollowed.test(event.subject()) ? types.get(MessageTypes.nameOf(event.subject())) : null;
+                SentType type = typeOf(event);
                 if (type != null && type.isUnknown() && answersAtOnce(type)) {
                     routes.onLostAnswer();
                 }
+                onLostWithConnection(event);
             }
             default -> {}
         }
+    }
+
+    /// Of several messages that have waited for a node, the next reply belongs to the one that it has just read.
+    private void onArrival(TraceEvent arrival) {
+        SentType type = typeOf(arrival);
+        if (type != null) {
+            Direction direction = new Direction(arrival.peer(), arrival.node());
+            if (type.name().equals(latestPolls.get(direction))) {
+                replies.onArrival(direction, arrival.timeNanos());
+            } else if (type.is(ElectionCost.ELECTION)) {
+                unanswered.put(direction, type);
+            }
+        }
+    }
+
+    /// A lost message gets no answer.
+    @Override
+    public void onLostWithConnection(TraceEvent drop) {
+        SentType type = typeOf(drop);
+        if (type != null) {
+            Direction direction = new Direction(drop.node(), drop.peer());
+            type.onLost();
+            unanswered.remove(direction, type);
+            if (type.is(ElectionCost.ELECTION)) {
+                elections.remove(direction);
+            }
+        }
+    }
+
+    private @Nullable SentType typeOf(TraceEvent event) {
+        return isFollowed.test(event.subject()) ? types.get(MessageTypes.nameOf(event.subject())) : null;
     }
 
     private void onSend(TraceEvent send, String name) {
@@ -143,18 +183,20 @@ public final class UncountedMessages implements TraceSink {
 
         Direction direction = new Direction(send.node(), send.peer());
         SentType request = unanswered.remove(direction.reversed());
-        if (type.is(ElectionCost.COORDINATOR) && poll.equals(request)) {
+        if (type.is(ElectionCost.COORDINATOR) && replies.isReply(direction, send.timeNanos())) {
             isPoll = true; // the leader's reply announces nothing either
             return;
         }
         isPoll = type.is(ElectionCost.COORDINATOR) && polls.isPoll(send.node(), send.peer(), name);
         unanswered.put(direction, isPoll ? poll : type);
         if (isPoll) {
+            latestPolls.put(direction, name);
             return;
         }
         boolean isReply = type.onSend(direction, request, elections.count(direction.reversed()));
         if (type.isUnknown()) {
             latest = Optional.of(new Unknown(name, isReply));
+            replies.onUnknown(direction);
             calm.onUnknown(name, send.timeNanos(), request != null && request.is(ElectionCost.COORDINATOR));
             if (request != null && request.is(ElectionCost.ELECTION)) {
                 routes.onAnswer(send.node().host(), send.peer().host());
@@ -164,8 +206,11 @@ public final class UncountedMessages implements TraceSink {
             electors.add(send.peer());
             if (type.is(ElectionCost.ELECTION)) {
                 elections.add(direction);
+
                 routes.onElection(send.node().host(), send.peer().host());
             } else {
+                latestPolls.remove(direction);
+
                 routes.onAnnouncement();
                 calm.onAnnouncement(send.timeNanos());
             }
@@ -176,6 +221,7 @@ public final class UncountedMessages implements TraceSink {
     public void forgetEarlierElections() {
         types.values().forEach(type -> type.directions().clear());
         calm.forgetEarlierElections();
+        replies.forgetEarlierElections();
     }
 
     /// The message that the latest event has sent, if its type is unknown.
@@ -197,11 +243,26 @@ public final class UncountedMessages implements TraceSink {
 
     /// Whether the programs have sent a type that starts an election.
     public boolean hasElection() {
-        return !elections.isEmpty();
+        return types.values().stream().anyMatch(type -> type.is(ElectionCost.ELECTION));
     }
 
-    /// Says why an unknown type may belong to the cost. Empty if the cost is whole, or if nothing suggests an election.
+    /// Says why an uncounted message may belong to the cost. Empty if the cost is whole, or if nothing suggests an
+    /// election.
     public Optional<Doubt> doubt() {
+        return doubtAboutUnknownTypes().or(this::doubtAboutReplies);
+    }
+
+    private Optional<Doubt> doubtAboutReplies() {
+        return replies.isInDoubt()
+                ? Optional.of(new Doubt(
+                        Doubt.Kind.MISSING,
+                        Evidence.TYPES,
+                        "dsim cannot tell the announcement of the leader from its reply to a poll",
+                        "Give the reply a type of its own, such as INFO."))
+                : Optional.empty();
+    }
+
+    private Optional<Doubt> doubtAboutUnknownTypes() {
         List<String> missing = missingKinds();
         if (missing.isEmpty()
                 || (electors.isEmpty()

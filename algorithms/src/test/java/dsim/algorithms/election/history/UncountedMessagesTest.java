@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UncountedMessagesTest {
 
     private final UncountedMessages uncounted = new UncountedMessages();
+    private long nowNanos;
 
     private void send(String from, String to, String type) {
         on(TraceEvent.Kind.SEND, from, to, type);
@@ -28,9 +30,19 @@ class UncountedMessagesTest {
                 .toList();
     }
 
+    private void deliver(String from, String to, String type) {
+        send(from, to, type);
+        on(TraceEvent.Kind.DELIVER, to, from, type);
+    }
+
+    private void lose(String from, String to, String type) {
+        send(from, to, type);
+        on(TraceEvent.Kind.DROP, from, to, type);
+    }
+
     private void on(TraceEvent.Kind kind, String from, String to, String type) {
         Payload message = new Payload(type, type, ByteString.empty(), true);
-        uncounted.on(new TraceEvent().set(kind, 0, Address.of(from, 1), Address.of(to, 1), message, 1, 0, ""));
+        uncounted.on(new TraceEvent().set(kind, nowNanos, Address.of(from, 1), Address.of(to, 1), message, 1, 0, ""));
     }
 
     @Test
@@ -166,15 +178,64 @@ class UncountedMessagesTest {
     @Test
     void takesTheReplyToAPollForNoAnnouncementUnlessTheLeaderHasRestarted() {
         send("p3", "p1", "COORDINATOR");
-        send("p1", "p3", "GET_COORDINATOR");
+        deliver("p1", "p3", "GET_COORDINATOR");
 
         send("p3", "p1", "COORDINATOR");
         assertTrue(uncounted.isPoll());
 
-        send("p1", "p3", "GET_COORDINATOR");
+        deliver("p1", "p3", "GET_COORDINATOR");
         on(TraceEvent.Kind.START, "p3", "p3", "");
         send("p3", "p1", "COORDINATOR");
         assertFalse(uncounted.isPoll());
+    }
+
+    @Test
+    void expectsOneReplyForEachPollThatArrives() {
+        send("p3", "p1", "COORDINATOR");
+        lose("p1", "p3", "GET_COORDINATOR");
+        send("p3", "p1", "COORDINATOR");
+        assertFalse(uncounted.isPoll());
+
+        deliver("p1", "p3", "GET_COORDINATOR");
+        deliver("p1", "p3", "GET_COORDINATOR");
+        for (boolean isReply : List.of(true, true, false)) {
+            send("p3", "p1", "COORDINATOR");
+            assertEquals(isReply, uncounted.isPoll());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "0, false"})
+    void doubtsOnlyALateReplyToAPoll(long delayNanos, boolean isInDoubt) {
+        send("p1", "p3", "ELECTION");
+        send("p3", "p1", "OK");
+        send("p3", "p1", "COORDINATOR");
+
+        deliver("p1", "p3", "GET_COORDINATOR");
+
+        nowNanos += delayNanos;
+        send("p3", "p1", "COORDINATOR");
+
+        assertEquals(isInDoubt, uncounted.doubt().isPresent());
+    }
+
+    @Test
+    void countsAnswersAlthoughMostElectionsAreLost() {
+        for (int round = 0; round < 3; round++) {
+            lose("p1", "p4", "ELECTION");
+        }
+        for (String higher : List.of("p2", "p3")) {
+            send("p1", higher, "ELECTION");
+        }
+        for (String higher : List.of("p2", "p3")) {
+            send(higher, "p1", "STOP");
+        }
+        for (int probe = 0; probe < 9; probe++) {
+            send("p1", "p3", "PING");
+            send("p3", "p1", "STOP");
+        }
+
+        assertEquals(List.of("STOP"), countedAnswers());
     }
 
     @Test
