@@ -16,10 +16,12 @@ from typing import NamedTuple
 HERE = Path(__file__).resolve().parent
 NEEDS = (
     "The comparison needs a built dsim, and Debian's g++, libsimgrid-dev, libboost-dev and python3-simpy3."
-    " With --igraph, it needs only the package igraph, and with --gossip only a JDK."
+    " With --igraph, it needs only the package igraph, and with --gossip only SimPy."
 )
 MESSAGES = 200_000
 GOSSIP_PEERS = 100
+# The programs draw different overlays, so their numbers of messages agree only roughly.
+TRAFFIC_TOLERANCE = 0.05
 
 # The size is the same as in election.yaml.
 # Each running node asks all higher nodes, the running ones answer, and the winner tells all others.
@@ -92,18 +94,25 @@ def output_and_seconds(command: Command) -> tuple[str, float]:
     return output, after.children_user + after.children_system - before.children_user - before.children_system
 
 
-def compare_with_gossip(launcher: Path, bare: Command, rounds: int) -> None:
-    """Runs a bare simulation and a gossip run in turns, and prints the median cost of their messages."""
-    times = []
+def compare_gossip(launcher: Path, rounds: int) -> None:
+    """Runs the gossip lab in SimPy and in dsim in turns, checks that the traffic is alike, and prints median times."""
+    runs: dict[str, Command] = {
+        name: [launcher, "run", what, "--nodes", GOSSIP_PEERS]
+        for name, what in [("Gossip.java", HERE / "Gossip.java"), ("gossip", "gossip")]
+    }
+    # These calls also compile the Java file.
+    sent = {name: json.loads(call([*run, "--json"]))["metrics"]["messages.sent"] for name, run in runs.items()}
+    times: dict[str, list[tuple[float, float, float]]] = {name: [] for name in runs}
     for _ in range(rounds):
-        bare_time = microseconds_per_message(bare).time
-        output, seconds = output_and_seconds([launcher, "run", "gossip", "--nodes", GOSSIP_PEERS, "--json"])
-        result = json.loads(output)
-        messages = result["metrics"]["messages.sent"]
-        gossip_time = 1e6 * seconds / messages
-        times.append((bare_time, gossip_time, gossip_time / bare_time, result["events"] / messages))
-    print("| bare message, µs | gossip message, µs | ratio | events per gossip message |\n| --- | --- | --- | --- |")
-    print("|", *(f"{statistics.median(column):.2f} |" for column in zip(*times)), flush=True)
+        output, peer_seconds = output_and_seconds([sys.executable, HERE / "gossip_on_simpy.py", GOSSIP_PEERS])
+        for name, run in runs.items():
+            if abs(sent[name] / int(output) - 1) > TRAFFIC_TOLERANCE:
+                sys.exit(f"dsim run {name} sent {sent[name]} messages, but SimPy sent {int(output)}.")
+            _, seconds = output_and_seconds(run)
+            times[name].append((seconds, peer_seconds, seconds / peer_seconds))
+    print("| dsim run | messages | dsim, seconds | SimPy, seconds | ratio |\n| --- | --- | --- | --- | --- |")
+    for name, rows in times.items():
+        print(f"| {name} | {sent[name]:,} |", *(f"{statistics.median(column):.2f} |" for column in zip(*rows)))
 
 
 def alpha_and_seconds(command: Command) -> tuple[float, float]:
@@ -147,7 +156,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=5, help="how often each program is measured (default: 5)")
     task = parser.add_mutually_exclusive_group()
     task.add_argument("--igraph", action="store_true", help="compare fits of power laws, instead of simulations")
-    task.add_argument("--gossip", action="store_true", help="compare a bare message of dsim with a gossip message")
+    task.add_argument("--gossip", action="store_true", help="compare the gossip lab, instead of bare messages")
     options = parser.parse_args()
     if options.rounds < 1:
         parser.error("--rounds must be at least 1")
@@ -159,11 +168,11 @@ def main() -> None:
         if options.igraph:
             compare_with_igraph(launcher, options.rounds)
             return
+        if options.gossip:
+            compare_gossip(launcher, options.rounds)
+            return
         call(["javac", "-proc:none", "-cp", jar, "-d", build, HERE / "OnDsim.java"])
         dsim: Command = ["java", "-XX:+UseSerialGC", "-Xmn64m", "-cp", f"{jar}:{build}", "OnDsim"]
-        if options.gossip:
-            compare_with_gossip(launcher, [*dsim, 10, MESSAGES // 2 // 10], options.rounds)
-            return
         call(["g++", "-std=c++17", "-O2", "-o", f"{build}/on_simgrid", HERE / "on_simgrid.cpp", "-lsimgrid"])
         peers: list[Command] = [[f"{build}/on_simgrid"], [sys.executable, HERE / "on_simpy.py"]]
 
