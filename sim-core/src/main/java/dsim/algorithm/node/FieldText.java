@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterators;
 import com.google.common.collect.Streams;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
@@ -145,9 +146,9 @@ final class FieldText {
 
     private String ofFields(Object owner, int depth) {
         ImmutableList<Field> fields = fieldsOf(owner.getClass());
-        Stream<String> texts = fields.stream()
-                .filter(FieldText::isShown)
-                .map(field -> field.getName() + "=" + of(read(field, owner), depth));
+        Iterator<String> texts = Iterators.transform(
+                Iterators.filter(fields.iterator(), FieldText::isShown),
+                field -> field.getName() + "=" + of(read(field, owner), depth));
         return owner.getClass().getSimpleName() + list(texts, fields.size());
     }
 
@@ -161,10 +162,14 @@ final class FieldText {
             case Object array
             when array.getClass().isArray() -> {
                 int length = Array.getLength(array);
-                yield list(IntStream.range(0, length).mapToObj(i -> of(Array.get(array, i), depth + 1)), length);
+                yield list(
+                        IntStream.range(0, length)
+                                .mapToObj(i -> of(Array.get(array, i), depth + 1))
+                                .iterator(),
+                        length);
             }
             case BigInteger number when !isWhole && number.bitLength() > SHOWN_BITS -> number.bitLength() + " bits";
-            case BitSet bits -> list(bits.stream().mapToObj(String::valueOf), bits.cardinality());
+            case BitSet bits -> list(bits.stream().mapToObj(String::valueOf).iterator(), bits.cardinality());
             case CharSequence text -> cut(text);
             case Number _, AtomicBoolean _, ByteString _, OptionalInt _, OptionalLong _, OptionalDouble _ ->
                 cut(value.toString());
@@ -182,13 +187,16 @@ final class FieldText {
     }
 
     private String elements(Collection<?> elements, int depth) {
-        Stream<String> texts = Streams.stream(elements.iterator()).map(each -> of(each, depth));
-        return list(isWhole && elements instanceof Set ? texts.sorted() : texts, elements.size());
+        Iterator<String> texts = Iterators.transform(elements.iterator(), each -> of(each, depth));
+        return list(
+                isWhole && elements instanceof Set
+                        ? Streams.stream(texts).sorted().iterator()
+                        : texts,
+                elements.size());
     }
 
-    private String list(Stream<String> texts, int size) {
+    private String list(Iterator<String> remaining, int size) {
         StringJoiner list = new StringJoiner(", ", "[", "]");
-        Iterator<String> remaining = texts.iterator();
         for (int count = 0; remaining.hasNext(); count++) {
             if (!isWhole && (count == SHOWN_ELEMENTS || list.length() > SHOWN_CHARACTERS)) {
                 return list.add("… " + (size - count) + " more").toString();
