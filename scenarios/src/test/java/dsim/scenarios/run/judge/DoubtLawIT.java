@@ -40,7 +40,7 @@ class DoubtLawIT {
     private static final int VACUOUS = 5;
 
     /// A kind of doubt. The program reads `DOUBT` to choose between its twins.
-    private enum Kind {
+    enum Kind {
         /// Two peers name the first peer, so there are two links.
         LOST_LINK("""
                 if sys.argv[1] != "1": print("link", "zero" if DOUBT else "p1")
@@ -223,7 +223,7 @@ class DoubtLawIT {
 
     record Nothing() {}
 
-    private enum Guess implements Basis {
+    enum Guess implements Basis {
         COUNTED,
         OTHER
     }
