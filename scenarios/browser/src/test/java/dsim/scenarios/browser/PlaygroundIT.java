@@ -64,6 +64,19 @@ class PlaygroundIT extends WithVisitor {
         visitor.photograph("playground-gossip");
     }
 
+    /// The lab goes on until its task is done, and with many peers that is long after its earliest end at 150 s.
+    @Test
+    void aRunWithAnUnknownEndShowsTheVirtualTimeThatItHasReached() {
+        visitor.find("option[value=gossip-lab]").click();
+        visitor.sees("text('h1').startsWith('gossip-lab')");
+
+        visitor.type("[name=count]", "100" + Keys.ENTER);
+
+        visitor.sees("/simulated [0-9.]+ s of virtual time/.test($('.running')?.textContent)");
+        visitor.click("Stop");
+        visitor.sees("text('.says').includes('Stopped')");
+    }
+
     @Test
     void theMenuListsOtherScenariosBelowTheirAlgorithms() {
         assertEquals("chang-roberts", visitor.read("$('option[value=chang-roberts-all-start]').parentNode.label"));

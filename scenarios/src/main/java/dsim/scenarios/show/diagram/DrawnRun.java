@@ -17,13 +17,15 @@ import java.util.Optional;
 /// @param timeline the observations behind its charts
 public record DrawnRun(RunResult result, SpaceTime diagram, RunTimeline timeline) {
 
-    /// Runs a scenario in the simulator.
+    /// Runs a scenario in the simulator. The listeners learn of the [end][TraceSink#onEndOfRun] before the diagram is
+    /// drawn, which can take long.
     public static DrawnRun of(Scenario scenario, TraceSink... listeners) {
         RunTimeline timeline = new RunTimeline();
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
         SimulatedRun simulation = new SimulatedRun(scenario, timeline, recorder);
         List.of(listeners).forEach(simulation::listener);
         RunResult run = simulation.explain();
+        List.of(listeners).forEach(listener -> listener.onEndOfRun(run.virtualNanos()));
         return new DrawnRun(run, recorder.diagram(run), timeline);
     }
 

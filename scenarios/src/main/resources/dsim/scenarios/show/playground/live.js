@@ -168,13 +168,20 @@
     return gunzip(new Uint8Array(words.buffer, 0, size));
   }
 
+  /** Says what the simulator is doing. The stages are those of the Java class PageProgress. */
+  function progressText({stage, nanos, endNanos}) {
+    const seconds = time => `${(time / 1e9).toLocaleString('en', {maximumFractionDigits: time < 1e10 ? 3 : 0})} s`;
+    const reached = `${seconds(nanos)} of ${endNanos ? seconds(endNanos) : 'virtual time'}`;
+    return [`simulated ${reached}`, `simulating again for the report, at ${reached}`,
+      `simulating the unchanged scenario for comparison, at ${reached}`, 'writing the report'][stage];
+  }
+
   /** Calls a function of the simulator. A slow call shows the time that has passed, because it may take long to report any progress. */
   function call(name, ...values) {
     const begun = performance.now();
-    let share = 0;
+    let doing = '';
     const timer = setInterval(() => {
-      const percent = Math.min(99, Math.floor(100 * share));
-      progress.textContent = `Running for ${Math.round((performance.now() - begun) / 1000)} s${percent ? `: ${percent} %` : ''} `;
+      progress.textContent = `Running for ${Math.round((performance.now() - begun) / 1000)} s${doing} `;
       if (!running.isConnected) says.append(running);
     }, 500);
     return new Promise((resolve, reject) => {
@@ -182,7 +189,7 @@
       booted.then(worker => {
         worker.onmessage = ({data: answer}) => {
           if (answer.progress === undefined) resolve(answer.result || {error: `The simulator failed: ${answer.failure}`});
-          else share = answer.progress;
+          else doing = ': ' + progressText(answer.progress);
         };
         worker.postMessage({call: name, values});
       }, reject);

@@ -7,7 +7,7 @@ onmessage = async ({data}) => {
   try {
     if (data.wasm) {
       const loaded = await TeaVM.wasmGC.load(data.wasm, {installImports: imports => imports.dsim = {
-        progress: share => postMessage({progress: share}),
+        progress: (stage, nanos, endNanos) => postMessage({progress: {stage, nanos, endNanos}}),
       }});
       simulator = loaded.exports;
       Object.getOwnPropertyNames(simulator).filter(name => name.startsWith('provider')).forEach(name => simulator[name]());
@@ -18,7 +18,8 @@ onmessage = async ({data}) => {
     const text = simulator[data.call](...data.values), end = text.indexOf('\n');
     const result = JSON.parse(end < 0 ? text : text.slice(0, end));
     if (end >= 0) {
-      result.diagram = Uint8Array.from({length: text.length - end - 1}, (_, i) => text.charCodeAt(end + 1 + i));
+      result.diagram = new Uint8Array(text.length - end - 1);
+      for (let i = 0; i < result.diagram.length; i++) result.diagram[i] = text.charCodeAt(end + 1 + i);
     }
     postMessage({result}, result.diagram ? [result.diagram.buffer] : []);
   } catch (error) {

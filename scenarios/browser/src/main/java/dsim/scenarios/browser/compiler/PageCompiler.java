@@ -192,7 +192,7 @@ public final class PageCompiler {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         writer.visit(Opcodes.V1_6, Opcodes.ACC_PUBLIC, PAGE + "Exports", null, "java/lang/Object", null);
         MethodVisitor progress =
-                writer.visitMethod(Opcodes.ACC_STATIC | Opcodes.ACC_NATIVE, "progress", "(D)V", null, null);
+                writer.visitMethod(Opcodes.ACC_STATIC | Opcodes.ACC_NATIVE, "progress", "(IDD)V", null, null);
         AnnotationVisitor imported = progress.visitAnnotation("Lorg/teavm/interop/Import;", false);
         imported.visit("module", "dsim");
         imported.visit("name", "progress");
