@@ -99,6 +99,18 @@ class NodeTest {
     }
 
     @Test
+    void showsBothLeadersInItsTrailAlthoughTheirFieldsChangeLater() throws IOException {
+        write(PING, """
+                int ticks;
+                public void onStart() { if (nodes().indexOf(self()) < 2) lead(); onTimer(1); }
+                public void onTimer(Object timer) { if (++ticks < 50) setTimer(1, java.time.Duration.ofSeconds(1)); }""" + IGNORES_MESSAGES);
+
+        String story = run(1).required("story").toString();
+
+        assertTrue(story.contains("n1 leads") && story.contains("n2 leads"), story);
+    }
+
+    @Test
     void losesTheLeadInACrashButNotItsDecision() throws IOException {
         write(PING, """
                 public void onStart() { if (isFirst()) lead(); decide(isFirst()); setTimer(1, java.time.Duration.ofSeconds(2)); }

@@ -7,14 +7,16 @@ import dsim.check.RoleTracker;
 import dsim.document.Numbers;
 import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The running nodes that have called `lead()`, and have not resigned since.
 final class Leaders implements RoleTracker, StateSink {
 
-    private final Set<Address> leaders = new LinkedHashSet<>();
+    /// The event with which each of them has begun to lead.
+    private final Map<Address, TraceEvent> leaders = new LinkedHashMap<>();
+
     private long promotions;
 
     /// Hosts ask for the holders after each step, and all nodes of a faulty algorithm may lead.
@@ -23,7 +25,7 @@ final class Leaders implements RoleTracker, StateSink {
     @Override
     public void on(TraceEvent event) {
         if (event.subject() instanceof Leadership.Leads) {
-            leaders.add(event.node());
+            leaders.putIfAbsent(event.node(), event.copy());
             promotions++;
             holders = null;
         } else if (event.subject() instanceof Leadership.Resigns || event.kind() == TraceEvent.Kind.CRASH) {
@@ -35,7 +37,7 @@ final class Leaders implements RoleTracker, StateSink {
     @Override
     public ImmutableList<Address> holders() {
         if (holders == null) {
-            holders = ImmutableList.copyOf(leaders);
+            holders = ImmutableList.copyOf(leaders.keySet());
         }
         return holders;
     }
@@ -53,8 +55,9 @@ final class Leaders implements RoleTracker, StateSink {
                         this,
                         _ -> least <= leaders.size() && leaders.size() <= most,
                         _ -> explanation(),
-                        _ -> leaders.stream().findFirst())
-                .involving(() -> leaders.stream().limit(2).toList());
+                        _ -> leaders.keySet().stream().findFirst())
+                .involving(() -> leaders.keySet().stream().limit(2).toList())
+                .quoting(() -> leaders.values().stream().limit(2).toList());
     }
 
     private String explanation() {
