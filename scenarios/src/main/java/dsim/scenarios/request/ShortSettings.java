@@ -71,6 +71,8 @@ final class ShortSettings {
     private UsageException malformed(ShortOption option, Given given, String path) {
         if (given.value().indexOf('@') < given.value().lastIndexOf('@')) {
             return new UsageException(given + ": give each time its own " + option.flag());
+        } else if (given.value().matches(".*@.*\\.\\..*")) {
+            return new UsageException(given + ": give the start and the duration. From 5 s to 8 s is @5s+3s");
         }
         // Of a partition such as p1|p2@5, one side is enough, and the time lacks its unit.
         String mended = given.value().replaceFirst("[|/:;][^@]*@", "@").replaceAll("([@+][0-9.]+)(?=\\+|$)", "$1s");
