@@ -64,6 +64,7 @@ class StoredFilesTest {
     private static final String TWENTY_SECOND = "0.21.0";
     private static final String TWENTY_THIRD = "0.22.0";
     private static final String TWENTY_FOURTH = "0.23.0";
+    private static final String TWENTY_FIFTH = "0.24.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     /// The files of each release that replay as identical, and need no program.
@@ -177,6 +178,7 @@ class StoredFilesTest {
                     .putAll(TWENTY_SECOND, "three", "three/events.jsonl", "three.html", "unix-times")
                     .putAll(TWENTY_THIRD, "three", "three/events.jsonl", "three.html")
                     .putAll(TWENTY_FOURTH, "three", "three/events.jsonl", "three.html")
+                    .putAll(TWENTY_FIFTH, "three", "three/events.jsonl", "three.html", "election-under-loss")
                     .build();
 
     @TempDir
@@ -421,6 +423,30 @@ class StoredFilesTest {
         assertEquals("fail", report.path("verdict").asString());
     }
 
+    /// In each round, each link carries a message in both directions. A grid of nine nodes has 12 links, and runs for
+    /// five rounds. The graph of the campus has four links, and runs for four rounds, although a node restarts.
+    @ParameterizedTest
+    @CsvSource({"census-grid, 9, 120", "census, 4, 32", "census.html, 4, 32"})
+    void includeAnAlgorithmInOneJavaFile(String name, int nodes, int messages) {
+        JsonNode metrics = identicalReplay(TWENTY_FIFTH, name, "--run-programs").path("metrics");
+
+        assertEquals(nodes * nodes, metrics.required("known").asInt());
+        assertEquals(messages, metrics.required("messages.sent").asInt());
+    }
+
+    @Test
+    void includeALiveRunOfAJavaFile() {
+        identicalReplay(TWENTY_FIFTH, "census.rec", "--run-programs");
+    }
+
+    /// Its check demands that the child has imported the script again, as it does since edition 9.
+    @Test
+    void includeASpawnedChildOfAPythonProgram() {
+        PythonLab.assumePython();
+
+        identicalReplay(TWENTY_FIFTH, "spawned", "--run-programs");
+    }
+
     /// Replays a record, asserts that the replay is identical and passes, and returns its JSON report.
     private JsonNode identicalReplay(String release, String... arguments) {
         Shell.Said said = Shell.in(provide(release))
@@ -490,7 +516,8 @@ class StoredFilesTest {
                 TWENTY_FIRST,
                 TWENTY_SECOND,
                 TWENTY_THIRD,
-                TWENTY_FOURTH
+                TWENTY_FOURTH,
+                TWENTY_FIFTH
             })
     void includeAProgram(String release) {
         PythonLab.assumePython();
@@ -522,7 +549,8 @@ class StoredFilesTest {
                 TWENTY_FIRST,
                 TWENTY_SECOND,
                 TWENTY_THIRD,
-                TWENTY_FOURTH
+                TWENTY_FOURTH,
+                TWENTY_FIFTH
             })
     void includeAJournalThatOpens(String release) {
         run("replay", release + "/journal.jsonl")

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /// others.
 final class StoredReleases {
 
-    private static final ImmutableSet<String> NEWEST_TWO = ImmutableSet.of("0.22.0", "0.23.0");
+    private static final ImmutableSet<String> NEWEST_TWO = ImmutableSet.of("0.23.0", "0.24.0");
 
     private StoredReleases() {}
 
