@@ -71,6 +71,22 @@ class ShortFormTest {
     }
 
     @Test
+    void addsNoSecondConclusionAndMakesNoneOfAProblem() {
+        Answer marked = Answer.in(List.of(Answer.of("plain"), Emphasis.CONCLUSION.of("conclusion")));
+        Answer problem = Answer.problem("problem");
+
+        assertEquals(marked, ShortForm.concluding(marked));
+        assertEquals(problem, ShortForm.concluding(problem));
+    }
+
+    @Test
+    void dropsOnlyTheSentenceThatTheStoryTells() {
+        assertEquals(
+                List.of("detail", "plain", "conclusion", "obstacle"),
+                ShortForm.notRepeating(ALL, "problem").sentences());
+    }
+
+    @Test
     void showsEachSentenceOnceAndInItsPlace() {
         Document report = report(
                 Answer.of("last").closingWith(List.of(paragraph("", "comparison"))),

@@ -10,6 +10,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +97,108 @@ class NodeTest {
         List<String> check = List.of(start.contains("lead") ? "finally one-leader" : "finally consensus");
         assertEquals(check, Folder.checks(run));
         assertEquals(exitCode == 0 ? List.of() : check, failedChecks(run));
+    }
+
+    /// Exit code 5 means that the check had nothing to judge.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            always: at-most-one-leader | if (isFirst()) lead();                   | 0
+            always: at-most-one-leader | if (nodes().indexOf(self()) < 2) lead(); | 1
+            always: at-most-one-leader | if (id() < 0) lead();                    | 5
+            always: agreement          | decide(7);                               | 0
+            always: agreement          | decide(isFirst());                       | 1
+            always: agreement          | if (id() < 0) decide(7);                 | 5
+            finally: all-decided       | decide(id());                            | 0
+            finally: all-decided       | if (!isFirst()) decide(7);               | 1
+            finally: all-decided       | if (id() < 0) decide(7);                 | 1
+            """)
+    void offersReadyMadeChecks(String check, String start, int exitCode) throws IOException {
+        write(PING, "public void onStart() { " + start + " }" + IGNORES_MESSAGES);
+
+        JsonNode run = run(exitCode, "--set", "expect=[{" + check + "}]");
+
+        assertEquals(exitCode == 1 ? List.of(check.replace(":", "")) : List.of(), failedChecks(run));
+    }
+
+    /// The first node never decides. The other nodes decide only at their first start.
+    @ParameterizedTest
+    @CsvSource({"n1@1s, n2@1s+1s, 0", "n1@1s+1s, n2@1s, 1"})
+    void expectsOneDecisionFromEachRunningNode(String first, String second, int exitCode) throws IOException {
+        write(PING, """
+                @Persistent int starts;
+                public void onStart() { if (++starts == 1 && !isFirst()) decide(7); }""" + IGNORES_MESSAGES);
+
+        run(exitCode, "--set", "expect=[{finally: all-decided}]", "--crash", first, "--crash", second);
+    }
+
+    @Test
+    void judgesAndMeasuresOnlyTheRunningNodes() throws IOException {
+        write(PING, """
+                @Finally boolean isNotFirst() { return !isFirst(); }
+                @Always static boolean areEight(List<Mine> all) { return all.size() == 8; }
+                @Finally static boolean areSeven(List<Mine> all) { return all.size() == 7; }
+                @Measure static int running(List<Mine> all) { return all.size(); }
+                @Measure static double undefined(List<Mine> all) { return 0.0 / 0.0; }""" + IGNORES_MESSAGES);
+
+        JsonNode run = run(1, "--crash", "n1@1s", "--set", "stop={at: 2s}");
+        JsonNode withoutCrash = run(1);
+
+        assertEquals(List.of("always are-eight"), failedChecks(run));
+        assertEquals(Set.of("finally is-not-first", "finally are-seven"), Set.copyOf(failedChecks(withoutCrash)));
+        assertEquals(8, metric(withoutCrash, "running"));
+        assertTrue(withoutCrash.at("/metrics/undefined").isNull());
+    }
+
+    @Test
+    void measuresNothingInTheMiddleOfAHandler() throws IOException {
+        write(PING, """
+                public void onStart() { if (isFirst()) send(right(), new Message()); }
+                public void onMessage(Address from, Message message) { throw new Error(); }
+                @Measure static int running(List<Mine> all) { return all.size(); }""");
+
+        assertTrue(run(1).at("/metrics/running").isNull());
+    }
+
+    @Test
+    void knowsItsPlaceOnARing() throws IOException {
+        write(PING, "Address before = left(), after = right(); int number = id();" + IGNORES_MESSAGES);
+
+        JsonNode run = run(0, "--nodes", "3", "--topology", "ring", "--set", "nodes.n.identity=[30, 10, 20]");
+
+        assertEquals(List.of("n3", "n1", "n2"), field(run, "before"));
+        assertEquals(List.of("n2", "n3", "n1"), field(run, "after"));
+        assertEquals(List.of("30", "10", "20"), field(run, "number"));
+    }
+
+    @Test
+    void replacesAndCancelsTimers() throws IOException {
+        write(PING, """
+                List<String> fired = new ArrayList<>();
+                void set(String timer, int seconds) { setTimer(timer, java.time.Duration.ofSeconds(seconds)); }
+                public void onStart() { set("a", 1); set("b", 2); set("c", 3); set("a", 4); cancelTimer("b"); }
+                public void onTimer(Object timer) { fired.add(timer + "" + context().uptime().toSeconds()); }
+                @Finally boolean areRight() { return fired.equals(List.of("c3", "a4")); }""" + IGNORES_MESSAGES);
+
+        run(0, "--nodes", "1");
+    }
+
+    @Test
+    void usesTheClockAndTheStorageOfItsContext() throws IOException {
+        write(PING + " record Count(int starts) {}", """
+                int starts;
+                long adjusted;
+                public void onStart() {
+                    starts = context().restoredState().map(state -> ((Count) state).starts()).orElse(0) + 1;
+                    context().persist(new Count(starts));
+                    java.time.Instant before = context().now();
+                    context().adjustClock(java.time.Duration.ofSeconds(40));
+                    adjusted = java.time.Duration.between(before, context().now()).toSeconds();
+                }""" + IGNORES_MESSAGES);
+
+        JsonNode run = run(0, "--nodes", "2", "--crash", "n2@1s+1s");
+
+        assertEquals(List.of("1", "2"), field(run, "starts"));
+        assertEquals(List.of("40", "40"), field(run, "adjusted"));
     }
 
     @Test
@@ -268,6 +371,10 @@ class NodeTest {
                                     Set.copyOf(ORDER),
                                     Map.of(E.F, 1, E.B, 1, E.E, 1, E.A, 1, E.D, 1, E.C, 1).keySet(),
                                     ORDER.stream().collect(java.util.stream.Collectors.toSet()),
+                                    Map.copyOf(Map.of(E.F, 1, E.B, 1, E.E, 1, E.A, 1, E.D, 1, E.C, 1)).keySet(),
+                                    ORDER.stream().collect(java.util.stream.Collectors.toUnmodifiableSet()),
+                                    ORDER.stream().collect(java.util.stream.Collectors.toUnmodifiableMap(e -> e, e -> 1)).keySet(),
+                                    ORDER.stream().collect(java.util.stream.Collectors.toUnmodifiableMap(e -> e, e -> 1, Integer::sum)).keySet(),
                                     ORDER.stream().collect(java.util.stream.Collectors.toCollection(HashSet::new)),
                                     ORDER.stream().collect(java.util.stream.Collectors.toMap(e -> e, e -> 1)).keySet(),
                                     ORDER.stream().collect(java.util.stream.Collectors.groupingBy(e -> e)).keySet())

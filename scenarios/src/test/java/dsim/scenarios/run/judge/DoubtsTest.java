@@ -1,6 +1,7 @@
 package dsim.scenarios.run.judge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Enums;
@@ -11,6 +12,7 @@ import dsim.check.Basis;
 import dsim.check.Doubt;
 import dsim.check.Measurement;
 import dsim.check.Verdict;
+import dsim.document.Status;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.live.judge.HostFindings;
@@ -187,5 +189,36 @@ class DoubtsTest {
 
         assertEquals(isVacuous, verdict.isVacuous());
         assertEquals(isVacuous, verdict.holds());
+    }
+
+    /// No number of messages rests on a link, so that doubt must not hide the failure.
+    @Test
+    void keepsTheFailureOfSuchACountBesideAnUnrelatedDoubt() {
+        Doubts doubts = new Doubts(ImmutableList.<Doubt>builder()
+                .addAll(gapOfP1(Doubt.Kind.MISSING, UncountedMessages.Evidence.TYPES)
+                        .all())
+                .addAll(gapOfP1(Doubt.Kind.MISLEADING, WatchRule.Key.LINK).all())
+                .build());
+
+        assertFalse(doubts.qualified(claim("metric: election.messages, max: 5"), verdict(false))
+                .holds());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WHOLE_RUN, PASS, VACUOUS", "WHOLE_RUN, FAIL, FAIL", "LINE_ENDS, PASS, PASS"})
+    void letsNoRunPassThatIsWhollyInDoubt(Basis.Common about, Status before, Status after) {
+        assertEquals(after, gapOfP1(Doubt.Kind.MISSING, about).qualified(before));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"goodbye, false", "out of memory, true"})
+    void expectsAnExitOnlyAfterALineThatACheckDemands(String lastLine, boolean isVacuous) {
+        ExpectationSpec claim = claim("always: {never-prints: a}");
+        List<ExpectationSpec> claims = List.of(claim, claim("eventually: {prints: goodbye}"));
+
+        Verdict verdict = gapOfP1(Doubt.Kind.EXIT, WatchRule.Key.LINK)
+                .afterExits(claim, verdict(true), claims, _ -> Optional.of(lastLine));
+
+        assertEquals(isVacuous, verdict.isVacuous());
     }
 }
