@@ -155,7 +155,7 @@ class RecordsAfterUpgradeTest {
 
     private String scenario(StoredRecord stored) {
         String name = String.valueOf(stored.fields().get("scenario"));
-        return Stream.of(name + ".yaml", name + ".rec")
+        return Stream.of(name + ".yaml", name + ".rec", name + ".java")
                 .filter(file -> Files.exists(directory.resolve(file)))
                 .findFirst()
                 .orElse(name);
@@ -166,7 +166,7 @@ class RecordsAfterUpgradeTest {
         Files.copy(RELEASES.resolve("f74f4d45/files/three.yaml"), directory.resolve("three.yaml"));
         Files.copy(RELEASES.resolve("0.12.0/recordings/live-arbitrage-kraken.rec"), directory.resolve("arbitrage.rec"));
         try (DirectoryStream<Path> inputs =
-                Files.newDirectoryStream(RELEASES.resolve(record).getParent(), "*.{yaml,py,java,csv}")) {
+                Files.newDirectoryStream(RELEASES.resolve(record).getParent(), "*.{yaml,py,java,csv,txt}")) {
             for (Path input : inputs) {
                 Files.copy(input, directory.resolve(input.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             }
