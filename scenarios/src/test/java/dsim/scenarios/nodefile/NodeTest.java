@@ -108,6 +108,7 @@ class NodeTest {
             always: agreement          | decide(7);                               | 0
             always: agreement          | decide(isFirst());                       | 1
             always: agreement          | if (id() < 0) decide(7);                 | 5
+            always: agreement          | context().emit(new dsim.check.Property.Decided("", "" + id())); | 1
             finally: all-decided       | decide(id());                            | 0
             finally: all-decided       | if (!isFirst()) decide(7);               | 1
             finally: all-decided       | if (id() < 0) decide(7);                 | 1
@@ -150,6 +151,49 @@ class NodeTest {
     }
 
     @Test
+    void countsTheLeadersThatItHasJudged() throws IOException {
+        write(PING, "public void onStart() { lead(); resign(); }" + IGNORES_MESSAGES);
+
+        JsonNode run = run(0, "--set", "expect=[{always: at-most-one-leader}]");
+
+        assertEquals(8, run.at("/checks/0/judged/count").asInt());
+    }
+
+    /// The check is false from the start, and becomes true when the last node has joined.
+    @Test
+    void showsALateNodeToAStaticMethod() throws IOException {
+        write(PING, """
+                @Finally static boolean areEight(List<Mine> all) { return all.size() == 8; }
+                @Measure static int running(List<Mine> all) { return all.size(); }""" + IGNORES_MESSAGES);
+
+        JsonNode run = run(0, "--set", "nodes.n8.start=1s", "--set", "expect=[{eventually: are-eight}]");
+
+        assertEquals(8, metric(run, "running"));
+    }
+
+    @Test
+    void showsAStaticMethodNoNodeOfAnotherFile() throws IOException {
+        write(PING, IGNORES_MESSAGES);
+        folder.write("Other.java", folder.read("Mine.java").replace("Mine", "Other"));
+        write(PING, "@Measure static int running(List<Mine> all) { return all.size(); }" + IGNORES_MESSAGES);
+        folder.write(
+                "s.yaml", "{stop: {at: 1s}, nodes: {a: {run: Mine.java, count: 2}, b: {run: Other.java, count: 3}}}");
+
+        assertEquals(2, metric(folder.json(0, "run", "s.yaml"), "running"));
+    }
+
+    @Test
+    void namesTheNodeWhoseStepHasMadeAStaticCheckFalse() throws IOException {
+        write(PING, """
+                boolean hasHeard;
+                public void onStart() { if (isFirst()) send(left(), new Message()); }
+                public void onMessage(Address from, Message message) { hasHeard = true; }
+                @Always static boolean isSilent(List<Mine> all) { return all.stream().noneMatch(n -> n.hasHeard); }""");
+
+        assertEquals("n8", run(1).at("/checks/0/node").asString());
+    }
+
+    @Test
     void measuresNothingInTheMiddleOfAHandler() throws IOException {
         write(PING, """
                 public void onStart() { if (isFirst()) send(right(), new Message()); }
@@ -168,6 +212,9 @@ class NodeTest {
         assertEquals(List.of("n3", "n1", "n2"), field(run, "before"));
         assertEquals(List.of("n2", "n3", "n1"), field(run, "after"));
         assertEquals(List.of("30", "10", "20"), field(run, "number"));
+        assertEquals(
+                List.of("1", "2", "3"),
+                field(run(0, "--nodes", "3", "--set", "nodes.n.identity=by-position"), "number"));
     }
 
     @Test
