@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
+import dsim.algorithms.election.history.ElectionCost;
+import dsim.algorithms.election.history.ElectionVerbs;
 import dsim.algorithms.election.protocol.ElectionObservation;
 import dsim.check.Basis;
 import dsim.check.Doubt;
@@ -13,6 +15,7 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
 import dsim.scenarios.program.watch.Identities;
+import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +25,7 @@ import java.util.Set;
 /// Finds out whether n programs number themselves from 0 or from 1, if neither a rule nor an argument gives their ids.
 /// A printed 0 or n proves the numbering. But a program may also print 0 for "no leader". So the n counts more, and a
 /// 0 proves nothing if a program cannot mean the first node by it: the program begins with the 0 before it has received
-/// any message, turns to it while the first node is down, or gives it up although the first node has kept running.
+/// any news, turns to it while the first node is down, or gives it up although the first node has kept running.
 public final class FirstId {
 
     /// The evidence behind each statement that names a program as the leader.
@@ -54,7 +57,7 @@ public final class FirstId {
     private Optional<Address> first = Optional.empty();
     private boolean isFirstDown;
 
-    /// The nodes that have received a message, or have named another leader than 0, since their start.
+    /// The nodes that may have been told a leader, or have named another leader than 0, since their start.
     private final Set<Address> informed = new HashSet<>();
 
     /// The nodes whose last word was 0.
@@ -81,8 +84,15 @@ public final class FirstId {
                                 || config.leadsWithoutId());
     }
 
-    void onDelivery(Address receiver) {
-        informed.add(receiver);
+    /// A call for an election and its answer do not tell who has won.
+    void onDelivery(TraceEvent delivery) {
+        if (!isSettled
+                && !informed.contains(delivery.node())
+                && ElectionVerbs.kindOfType(MessageTypes.nameOf(delivery.subject()))
+                        .map(ElectionCost.COORDINATOR::equals)
+                        .orElse(true)) {
+            informed.add(delivery.node());
+        }
     }
 
     /// Follows a change of state. The [Numberings] must have noted it already.

@@ -126,7 +126,7 @@ final class LeaderReadings implements RoleTracker, Doubt.Source {
     @Override
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.DELIVER) {
-            firstId.onDelivery(event.node());
+            firstId.onDelivery(event);
             return;
         }
         if (event.timeNanos() > nowNanos && lastingConflict.isEmpty()) {

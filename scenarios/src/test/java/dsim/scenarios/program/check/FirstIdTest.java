@@ -19,17 +19,17 @@ import tools.jackson.databind.json.JsonMapper;
 class FirstIdTest {
 
     /// Each step of the script is one id for all programs, or else one digit for each program. In the step
-    /// `greet`, the programs hear from each other.
+    /// `greet`, the programs hear from each other, and in the step `ask` they only call for an election.
     private static final String PROGRAM = """
             for step in sys.argv[2].split("x")[1:]:
                 if step == "end":
                     sys.exit()
-                if step == "greet":
+                if step in ("greet", "ask"):
                     s = socket.socket(type=socket.SOCK_DGRAM)
                     s.bind(("", int(sys.argv[1])))
                     time.sleep(0.1)
                     for port in range(6001, 6005):
-                        s.sendto(b"HELLO", ("localhost", port))
+                        s.sendto(b"HELLO" if step == "greet" else b"ELECTION", ("localhost", port))
                     time.sleep(0.1)
                     continue
                 print("Leader is", step[int(sys.argv[1]) - 6001] if len(step) == 4 else step)
@@ -90,6 +90,7 @@ class FirstIdTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             x0     | expect: [{finally: leader-agreed}]
+            xaskx0 | expect: [{finally: leader-agreed}]
             x0x3   | faults: [{at: 500ms, crash: p1}], expect: [{finally: leader-agreed}]
             x0x0x4 | faults: [{at: 500ms, crash: leader}]
             x3x0x2 | faults: [{at: 500ms, crash: p1}], expect: [{finally: leader-agreed}]
