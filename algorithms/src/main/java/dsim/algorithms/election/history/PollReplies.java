@@ -4,14 +4,20 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
 import dsim.algorithms.election.history.SentType.Direction;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
-/// Tells the reply to a [poll][LeaderPolls] from an announcement, if both have the same type. A reply leaves at the
-/// moment at which its poll arrives. A later message is in doubt, because a node may ignore polls until it has won.
+/// Tells the reply to a [poll][LeaderPolls] from an announcement, if both have the same type. A leader replies once to
+/// each poll that arrives. But a node may ignore polls until it has won. So a message is in doubt if it leaves later
+/// than the poll arrived, unless its sender has led without dispute during all that time.
 final class PollReplies {
 
     /// When the polls without a reply have arrived, by the direction that their replies will take.
     private final ListMultimap<Direction, Long> arrivals = ArrayListMultimap.create();
+
+    /// When each node has announced itself, unless its lead has been disputed since.
+    private final Map<Address, Long> leadsSinceNanos = new HashMap<>();
 
     private boolean isInDoubt;
 
@@ -20,11 +26,21 @@ final class PollReplies {
     }
 
     void onStart(Address node) {
+        onDispute(node);
         arrivals.keySet().removeIf(reply -> reply.from().equals(node));
     }
 
-    /// Notes a message of an unknown type, which may be the reply to a poll.
-    void onUnknown(Direction direction) {
+    /// Notes that a node has sent or received an ELECTION, or has received an announcement.
+    void onDispute(Address node) {
+        leadsSinceNanos.remove(node);
+    }
+
+    void onAnnouncement(Address leader, long nowNanos) {
+        leadsSinceNanos.putIfAbsent(leader, nowNanos);
+    }
+
+    /// Notes a message of another type that may be the reply to a poll.
+    void onOtherReply(Direction direction) {
         if (arrivals.containsKey(direction)) {
             arrivals.get(direction).removeLast();
         }
@@ -36,7 +52,7 @@ final class PollReplies {
         if (open.isEmpty()) {
             return false;
         }
-        isInDoubt |= open.removeLast() < nowNanos;
+        isInDoubt |= open.removeLast() < leadsSinceNanos.getOrDefault(direction.from(), nowNanos);
         return true;
     }
 

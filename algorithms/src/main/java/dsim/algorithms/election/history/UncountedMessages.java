@@ -144,7 +144,7 @@ public final class UncountedMessages implements TraceSink {
         }
     }
 
-    /// Of several messages that have waited for a node, the next reply belongs to the one that it has just read.
+    /// Of several messages that have waited for a node, the next reply belongs to the one that was delivered last.
     private void onArrival(TraceEvent arrival) {
         SentType type = typeOf(arrival);
         if (type != null) {
@@ -153,6 +153,9 @@ public final class UncountedMessages implements TraceSink {
                 replies.onArrival(direction, arrival.timeNanos());
             } else if (type.is(ElectionCost.ELECTION)) {
                 unanswered.put(direction, type);
+                replies.onDispute(arrival.node());
+            } else if (type.is(ElectionCost.COORDINATOR)) {
+                replies.onDispute(arrival.node());
             }
         }
     }
@@ -193,10 +196,13 @@ public final class UncountedMessages implements TraceSink {
             latestPolls.put(direction, name);
             return;
         }
+        if (type.isUnknown() || (type.is(ElectionCost.OK) && poll.equals(request))) {
+            replies.onOtherReply(direction);
+        }
         boolean isReply = type.onSend(direction, request, elections.count(direction.reversed()));
         if (type.isUnknown()) {
             latest = Optional.of(new Unknown(name, isReply));
-            replies.onUnknown(direction);
+
             calm.onUnknown(name, send.timeNanos(), request != null && request.is(ElectionCost.COORDINATOR));
             if (request != null && request.is(ElectionCost.ELECTION)) {
                 routes.onAnswer(send.node().host(), send.peer().host());
@@ -206,10 +212,12 @@ public final class UncountedMessages implements TraceSink {
             electors.add(send.peer());
             if (type.is(ElectionCost.ELECTION)) {
                 elections.add(direction);
+                replies.onDispute(send.node());
 
                 routes.onElection(send.node().host(), send.peer().host());
             } else {
                 latestPolls.remove(direction);
+                replies.onAnnouncement(send.node(), send.timeNanos());
 
                 routes.onAnnouncement();
                 calm.onAnnouncement(send.timeNanos());

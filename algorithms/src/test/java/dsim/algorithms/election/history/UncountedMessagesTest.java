@@ -205,18 +205,30 @@ class UncountedMessagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, true", "0, false"})
-    void doubtsOnlyALateReplyToAPoll(long delayNanos, boolean isInDoubt) {
+    @CsvSource({"ELECTION, 1, true", "COORDINATOR, 1, true", "ELECTION, 0, false", "OK, 1, false"})
+    void doubtsOnlyALateReplyOfADisputedLeader(String received, long delayNanos, boolean isInDoubt) {
         send("p1", "p3", "ELECTION");
         send("p3", "p1", "OK");
         send("p3", "p1", "COORDINATOR");
 
+        deliver("p2", "p3", received);
         deliver("p1", "p3", "GET_COORDINATOR");
 
         nowNanos += delayNanos;
         send("p3", "p1", "COORDINATOR");
 
         assertEquals(isInDoubt, uncounted.doubt().isPresent());
+    }
+
+    @Test
+    void takesAnOkForTheReplyToAPoll() {
+        send("p3", "p1", "COORDINATOR");
+        deliver("p1", "p3", "GET_COORDINATOR");
+        send("p3", "p1", "OK");
+
+        send("p3", "p1", "COORDINATOR");
+
+        assertFalse(uncounted.isPoll());
     }
 
     @Test
