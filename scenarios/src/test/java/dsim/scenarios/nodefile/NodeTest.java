@@ -260,6 +260,21 @@ class NodeTest {
         assertTrue(story.contains("n1 leads") && story.contains("n2 leads"), story);
     }
 
+    /// The loop sends so much that it would push all earlier steps out of the trail, if the second pass repeated it.
+    @Test
+    void showsTheStepsBeforeALateHandlerThatDoesNotEnd() throws IOException {
+        write("record Message(int hops) {}", """
+                public void onStart() { send(self(), new Message(0)); }
+                public void onMessage(Address from, Message message) {
+                    do { send(self(), new Message(message.hops() + 1)); } while (message.hops() == 10_000);
+                }""");
+
+        JsonNode run = run(1, "--nodes", "1");
+
+        assertEquals(List.of("no-actor-throws"), failedChecks(run));
+        assertTrue(run.required("story").toString().contains("hops=9999"), run.required("story")::toString);
+    }
+
     @Test
     void losesTheLeadInACrashButNotItsDecision() throws IOException {
         write(PING, """

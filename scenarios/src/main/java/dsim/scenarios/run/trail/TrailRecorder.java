@@ -38,6 +38,9 @@ public final class TrailRecorder implements ConnectionSink {
             ImmutableSet.of(
                     Kind.SEND, Kind.DELIVER, Kind.DROP, Kind.TIMER, Kind.ACTION, Kind.DISCONNECT, Kind.PERSIST)));
 
+    private static final ImmutableSet<Kind> INPUTS =
+            Sets.immutableEnumSet(Kind.START, Kind.DELIVER, Kind.TIMER, Kind.ACTION, Kind.DISCONNECT);
+
     private final boolean checksHistory;
     private final BooleanSupplier hasFailed;
     private final List<TraceEvent> operations = new ArrayList<>();
@@ -62,6 +65,7 @@ public final class TrailRecorder implements ConnectionSink {
     private long fieldsLeftOutNanos = Long.MAX_VALUE;
 
     private long lastIndex;
+    private long lastInputIndex;
     private long count;
 
     /// A listener of a run that also gets the events of its repetition, for example to show the progress.
@@ -110,6 +114,11 @@ public final class TrailRecorder implements ConnectionSink {
                                 .isPresent());
     }
 
+    /// The index of the event that has called the latest handler.
+    public long lastInputIndex() {
+        return lastInputIndex;
+    }
+
     /// Whether a trail needs nothing from a given time on. A failed check of a history may quote later operations.
     public boolean isCompleteAt(long nanos) {
         return nanos > untilNanos && !checksHistory;
@@ -125,6 +134,9 @@ public final class TrailRecorder implements ConnectionSink {
     @Override
     public void on(TraceEvent event) {
         lastIndex = event.index();
+        if (INPUTS.contains(event.kind())) {
+            lastInputIndex = lastIndex;
+        }
         if (++count % EVENTS_BETWEEN_POLLS == 0) {
             isAfterFailure = hasFailed.getAsBoolean();
             if (count > eventsMax && !isAfterFailure && !hasGivenUp) {
