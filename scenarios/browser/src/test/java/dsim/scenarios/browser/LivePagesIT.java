@@ -98,8 +98,7 @@ class LivePagesIT extends WithVisitor {
         visitor.photograph("live-cristian");
 
         assertEquals(13, visitor.number("drawn().nodes.length"));
-        String sent = "visible().messages.filter(each => each.includes('%s'))";
-        assertTrue(visitor.number(sent.formatted("TimeReply") + ".length") >= 12);
+        assertTrue(visitor.number("visible().messages.filter(each => each.includes('TimeReply')).length") >= 12);
         // An arrival without its send would be a further arrow, which has no number.
         assertEquals("", visitor.read("visible().messages.filter(each => !each.includes('#'))"));
     }
