@@ -146,7 +146,7 @@ public final class PlaygroundPage {
                 .append(HtmlEscapers.htmlEscaper()
                         .escape(scenarios.keySet().iterator().next()))
                 .append("\">\n");
-        data(element, "simulator", Ascii85.encode(compressed(simulator.read("dsim.wasm"))));
+        data(element, "simulator", Base96.encode(compressed(simulator.read("dsim.wasm"))));
         String worker = new String(simulator.read("runtime.js"), StandardCharsets.UTF_8) + "\n" + own("worker.js");
         data(element, "worker", base64(compressed(worker)));
         data(element, "scenarios", base64(compressed(JsonPrinter.line(scenarios))));

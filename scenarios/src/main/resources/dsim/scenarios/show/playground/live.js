@@ -145,7 +145,7 @@
       worker.onmessage = ({data: answer}) => answer.isReady ? resolve(worker) : reject(answer.failure);
       worker.onerror = event => reject(event.message);
     });
-    worker.postMessage({wasm: await unpackAscii85(data('simulator').textContent), files});
+    worker.postMessage({wasm: await unpackBase96(data('simulator').textContent), files});
     return ready;
   }
 
@@ -155,17 +155,23 @@
     abort();
   }
 
-  /** Unpacks a gzip file in the Ascii85 of the Java class with that name. */
-  function unpackAscii85(text) {
-    const size = Math.floor(text.length * 4 / 5);
-    const digits = text.replaceAll('~', '<') + 'uuuu';
-    const words = new DataView(new ArrayBuffer(size + 4));
-    for (let start = 0; start < text.length; start += 5) {
-      let value = 0;
-      for (let i = start; i < start + 5; i++) value = value * 85 + digits.charCodeAt(i) - 33;
-      words.setUint32(start / 5 * 4, value);
+  /** Unpacks a gzip file in the Base96 of the Java class with that name. */
+  function unpackBase96(text) {
+    const digits = text.replaceAll('\t', '<');
+    const bytes = new Uint8Array(digits.length);
+    const powers = Array.from({length: 54}, (_, exponent) => 2 ** exponent);
+    let size = 0, pending = 0, bits = 0;
+    for (let start = 0; start < digits.length - 1; start += 7) {
+      let group = 0;
+      for (let i = start; i < start + 7; i++) group = group * 96 + digits.charCodeAt(i) - 32;
+      pending = pending * powers[46] + group;
+      for (bits += 46; bits >= 8; size++) {
+        bits -= 8;
+        bytes[size] = Math.floor(pending / powers[bits]);
+        pending -= bytes[size] * powers[bits];
+      }
     }
-    return gunzip(new Uint8Array(words.buffer, 0, size));
+    return gunzip(bytes.subarray(0, size - Number(digits.at(-1))));
   }
 
   /** Says what the simulator is doing. The stages are those of the Java class PageProgress. */
