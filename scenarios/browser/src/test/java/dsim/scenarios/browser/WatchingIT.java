@@ -72,12 +72,12 @@ class WatchingIT extends WithVisitor {
         assertEquals("true", visitor.read(FITS));
     }
 
-    /// This ring never probes, so nobody notices the crash.
+    /// Chang and Roberts assume that no node crashes.
     @Test
     void thePictureAndItsButtonsStayOnTheScreenAfterAFailure() throws IOException, InterruptedException {
         open("playground");
-        visitor.find("option[value=ring-process-five-starts]").click();
-        visitor.sees("text('h1').startsWith('ring')");
+        visitor.find("option[value=chang-roberts-all-start]").click();
+        visitor.sees("text('h1').startsWith('chang')");
         watch("''");
 
         clickLeader();
