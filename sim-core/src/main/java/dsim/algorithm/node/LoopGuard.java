@@ -17,6 +17,9 @@ public final class LoopGuard {
     /// A message or a timer stays in memory, so it counts as this many rounds.
     private static final int ROUNDS_PER_EVENT = 50;
 
+    /// The first looks at the time come early, because the rounds may be slow. Their distance then doubles.
+    private static final int ROUNDS_BEFORE_FIRST_LOOK = 1 << 10;
+
     private static final int ROUNDS_BETWEEN_LOOKS = 1 << 14;
     private static final long UNKNOWN = -1;
 
@@ -25,7 +28,7 @@ public final class LoopGuard {
 
     private long rounds;
     private long roundsMax = ROUNDS_MAX;
-    private long nextLook = ROUNDS_BETWEEN_LOOKS;
+    private long nextLook = ROUNDS_BEFORE_FIRST_LOOK;
     private long firstLookNanos = UNKNOWN;
 
     private LoopGuard() {}
@@ -48,7 +51,7 @@ public final class LoopGuard {
     private void begin(long limit) {
         rounds = 0;
         roundsMax = limit;
-        nextLook = ROUNDS_BETWEEN_LOOKS;
+        nextLook = ROUNDS_BEFORE_FIRST_LOOK;
         firstLookNanos = UNKNOWN;
     }
 
@@ -78,7 +81,7 @@ public final class LoopGuard {
         } else if (nanos - firstLookNanos > PROCESSOR_TIME_MAX.toNanos()) {
             throw endless(PROCESSOR_TIME_MAX.toSeconds() + " s of processor time");
         }
-        nextLook = rounds + ROUNDS_BETWEEN_LOOKS;
+        nextLook = rounds + Math.min(rounds, ROUNDS_BETWEEN_LOOKS);
     }
 
     private static AssertionError endless(String limit) {
