@@ -25,7 +25,8 @@ import java.util.TreeMap;
 /// The metrics of an overlay that need only its graph. A subclass builds the graph from the events of a run.
 public abstract class OverlayGraph implements TraceSink, Doubt.Source {
 
-    private enum Evidence implements Basis {
+    /// The evidence behind the α of an overlay.
+    public enum Evidence implements Basis {
         /// Whether the peers have joined, so that their degrees describe their choices.
         JOINS
     }
@@ -82,9 +83,10 @@ public abstract class OverlayGraph implements TraceSink, Doubt.Source {
         return unfinishedJoins(tally()).stream().toList();
     }
 
-    /// The doubt about the α of an overlay in which too many peers have no link.
+    /// The doubt about the α of an overlay in which more than a tenth of the peers have no link. Their joins may be
+    /// unfinished, so the degrees say nothing about a power law.
     public static Optional<Doubt> unfinishedJoins(Tally degrees) {
-        return degrees.n() > 0 && QuotedFit.areTooManyUnlinked(degrees)
+        return 10 * QuotedFit.unlinked(degrees) > degrees.n()
                 ? Optional.of(new Doubt(
                         Doubt.Kind.MISSING,
                         Evidence.JOINS,

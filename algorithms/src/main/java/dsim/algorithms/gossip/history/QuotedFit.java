@@ -42,12 +42,6 @@ public final class QuotedFit {
         return degrees.n() >= PEERS_MIN && degrees.distinct() > EVEN_SHARE * degrees.n();
     }
 
-    /// Whether more than a tenth of a run's peers have no link, or no peer is left. Their joins may be unfinished, so
-    /// the degrees say nothing about a power law.
-    public static boolean areTooManyUnlinked(Tally degrees) {
-        return degrees.n() == 0 || 10 * unlinked(degrees) > degrees.n();
-    }
-
     /// The number of peers without a link.
     public static long unlinked(Tally degrees) {
         return degrees.n() - degrees.reaching(degrees.indexOf(1));
