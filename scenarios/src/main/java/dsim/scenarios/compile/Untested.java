@@ -4,18 +4,16 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.check.Trigger;
-import dsim.document.Document;
 import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
+import dsim.document.Remarks;
 import dsim.document.Section;
-import dsim.document.Status;
 import dsim.document.Value;
 import dsim.document.WordList;
 import dsim.fault.FaultKind;
@@ -36,9 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The parts of a scenario that a command has not tested. All commands report them in the same line, and in the same
 /// JSON fields.
@@ -192,28 +188,12 @@ public record Untested(
         return WordList.abridged(names, NAMED_MAX);
     }
 
-    /// Adds the line, and the JSON fields that are not empty, to the report of several runs.
-    public Document addTo(Document report) {
-        return addTo(report, sentence());
-    }
-
-    /// Like [#addTo(Document)], with another way to get all kinds of faults.
-    public Document addTo(Document report, String remedy) {
-        return addTo(report, sentence(remedy));
-    }
-
-    private Document addTo(Document report, Optional<String> line) {
-        String summary = Stream.concat(Stream.of(report.summary()), caveat(line, report.status()).stream())
-                .filter(clause -> !clause.isEmpty())
-                .collect(Collectors.joining("; "));
-        return report.withSections(Iterables.concat(report.sections(), sections(line)))
-                .withVerdict(report.status(), summary);
-    }
-
-    /// The sections that show a [#sentence] in a report, with the JSON fields that are not empty.
-    public ImmutableList<Section> sections(Optional<String> line) {
+    /// The remarks that show a [#sentence] in a report, with the JSON fields that are not empty. If the sentence only
+    /// counts skipped checks, the verdict counts them in its place, unless the run has failed or the scenario is a
+    /// shipped one.
+    public Remarks remarks(Optional<String> line) {
         if (line.isEmpty()) {
-            return ImmutableList.of();
+            return Remarks.NONE;
         }
         Map<String, List<String>> fields = Maps.filterValues(
                 ImmutableMap.of(
@@ -231,20 +211,25 @@ public record Untested(
             sections.add(new Paragraphs(
                     "", "Skipped checks, which apply only to the unchanged scenario", checks().asList()));
         }
-        Emphasis role = namesOnlySkippedChecks(line) ? Emphasis.DETAIL : Emphasis.PLAIN;
-        return sections.add(new Value.Fields(() -> fields).asSection(), role.of(line.get()))
-                .build();
+        boolean namesOnlySkippedChecks = line.equals(of(setAside).sentence());
+        Emphasis role = namesOnlySkippedChecks ? Emphasis.DETAIL : Emphasis.PLAIN;
+        sections.add(new Value.Fields(() -> fields).asSection(), role.of(line.get()));
+        return new Remarks(
+                sections.build(),
+                namesOnlySkippedChecks && !setAside.isShipped()
+                        ? ImmutableList.of(new Remarks.Caveat(
+                                Numbers.counted(checks().size(), "check") + " not tested",
+                                /* concernsFailure= */ false))
+                        : ImmutableList.of());
     }
 
-    /// Counts the skipped checks for the verdict, in place of their sentence. They cast no doubt on a failure, or on a
-    /// shipped scenario.
-    public Optional<String> caveat(Optional<String> line, Status status) {
-        return line.isPresent() && namesOnlySkippedChecks(line) && status != Status.FAIL && !setAside.isShipped()
-                ? Optional.of(Numbers.counted(checks().size(), "check") + " not tested")
-                : Optional.empty();
+    /// The remarks with the usual [#sentence()].
+    public Remarks remarks() {
+        return remarks(sentence());
     }
 
-    private boolean namesOnlySkippedChecks(Optional<String> line) {
-        return line.equals(of(setAside).sentence());
+    /// The remarks with another way to get all kinds of faults.
+    public Remarks remarks(String remedy) {
+        return remarks(sentence(remedy));
     }
 }

@@ -8,11 +8,13 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Presentation;
+import dsim.document.Remarks;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
@@ -52,7 +54,8 @@ public record GradeReport(
     ///
     /// @param students how many were to be graded; an interruption leaves fewer marks
     /// @param pages the names of the files beside the report, by student
-    public Document ofClass(List<Mark> marks, int students, Map<String, String> pages) {
+    public Document ofClass(
+            List<Mark> marks, int students, Map<String, String> pages, Remarks remarks, List<Command> next) {
         Multiset<Mark.Result> results = marks.stream()
                 .filter(mark -> mark.submission().hasFolder())
                 .map(Mark::result)
@@ -86,19 +89,23 @@ public record GradeReport(
             sections.add(varied(marks));
         }
         sections.add(answer(marks, ofPoints));
+        sections.addAll(remarks.sections());
+        Status status = status(results, marks.size() < students);
         return new Document(
                         "Grades for " + scenario + ", seeds " + SeedList.range(seeds.getFirst(), seeds.size()),
-                        status(results, marks.size() < students),
-                        passed + " of " + Numbers.counted(results.size(), "student") + " passed"
-                                + (open > 0 ? ", " + open + " open" : "")
-                                + (absent > 0 ? "; " + absent + " more without a folder" : "")
-                                + (marks.size() < students
-                                        ? "; interrupted before the other " + (students - marks.size())
-                                        : ""),
+                        status,
+                        remarks.qualified(
+                                status,
+                                passed + " of " + Numbers.counted(results.size(), "student") + " passed"
+                                        + (open > 0 ? ", " + open + " open" : "")
+                                        + (absent > 0 ? "; " + absent + " more without a folder" : "")
+                                        + (marks.size() < students
+                                                ? "; interrupted before the other " + (students - marks.size())
+                                                : "")),
                         ImmutableList.copyOf(sections),
                         Optional.of(DistinctNames.ofColumns(
                                 withCells(points.addTo(data(marks)), marks).build())),
-                        ImmutableList.of())
+                        ImmutableList.copyOf(next))
                 .presented(GradeReport::openIfVacuous);
     }
 

@@ -10,6 +10,7 @@ import dsim.document.Numbers;
 import dsim.document.SpaceTime;
 import dsim.scenarios.live.recording.ObserverClock;
 import dsim.scenarios.live.recording.ReplayedRecording;
+import dsim.scenarios.live.report.LiveFigures;
 import dsim.scenarios.live.report.LiveRunReport;
 import dsim.scenarios.live.report.LiveSentences;
 import dsim.scenarios.run.record.BrokenRecordException;
@@ -57,13 +58,18 @@ public final class LiveRunReplay {
 
     /// The report of an identical replay.
     public Document report(
-            ReplayedRecording replay, long wallMillis, Optional<SpaceTime> player, ProgressListener progress) {
+            ReplayedRecording replay,
+            long wallMillis,
+            Optional<SpaceTime> player,
+            Optional<LiveFigures> figures,
+            ProgressListener progress) {
         LiveRunReport report = LiveRunReport.of(replay, observer);
         Circumstances.Builder all = report.circumstances(file.workspace().call()::inSuggestionsOf, progress)
                 .wallMillis(wallMillis)
                 .diagram(player)
                 .remark(facts(replay))
                 .remark(answer(replay));
+        figures.ifPresent(collector -> collector.addTo(all, replay.result().run()));
         return new RunReport(report.run(), all.build()).document();
     }
 

@@ -190,7 +190,7 @@ public final class GradeCommand implements Callable<Integer> {
             }
             GradeReport report =
                     GradeReport.of(name, plan.seeds(), Sets.difference(wanted, fair), withSolution.stream());
-            Document document = completed(report.ofClass(marks, students.size(), ImmutableMap.of()), marks);
+            Document document = ofClass(report, marks, students.size(), ImmutableMap.of());
             files.print(console, document);
             String howToContinue = "finished runs are kept in " + place.path() + "; run the same command to continue"
                     + (files.isAsked() ? "; no report was written" : "");
@@ -210,8 +210,7 @@ public final class GradeCommand implements Callable<Integer> {
                 pages.orElseThrow().write(each);
                 links.put(each.student(), each.name());
             }
-            files.write(
-                    completed(report.ofClass(marks, students.size(), links), marks), new EarlierMarks(console, marks));
+            files.write(ofClass(report, marks, students.size(), links), new EarlierMarks(console, marks));
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         } finally {
             progress.close();
@@ -228,13 +227,17 @@ public final class GradeCommand implements Callable<Integer> {
         return words.build();
     }
 
-    /// Adds what was not tested, and the command that repeats the runs without random faults if a student has not
-    /// passed them.
-    private Document completed(Document report, List<Mark> marks) {
+    /// The report of the class. If a student has not passed the runs without random faults, it suggests the command
+    /// that repeats them.
+    private Document ofClass(GradeReport report, List<Mark> marks, int students, Map<String, String> pages) {
         Untested untested =
                 marks.stream().map(mark -> mark.submission().untested()).reduce(Untested.NOTHING, Untested::and);
-        return untested.addTo(report, search.wayToAllKinds())
-                .withNext(marks.stream()
+        return report.ofClass(
+                marks,
+                students,
+                pages,
+                untested.remarks(search.wayToAllKinds()),
+                marks.stream()
                         .flatMap(mark -> mark.seedOfPlan().map(seed -> again(mark, seed)).stream())
                         .limit(1)
                         .toList());

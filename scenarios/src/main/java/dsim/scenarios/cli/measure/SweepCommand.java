@@ -10,6 +10,7 @@ import com.google.common.math.LongMath;
 import dsim.algorithm.MetricDefinition;
 import dsim.document.Answer;
 import dsim.document.Document;
+import dsim.document.Remarks;
 import dsim.document.Status;
 import dsim.reports.print.MarkdownPrinter;
 import dsim.reports.stats.StopRule;
@@ -306,12 +307,11 @@ public final class SweepCommand implements Callable<Integer> {
                 changed.get().facts(first.settings()),
                 !vary.isEmpty() || changed.get().varies(),
                 this::again);
-        Document document = untested.addTo(
-                report.edits(changed.get().request().allEdits()).document().with(idle.answer()));
-        document = OldBehaviour.of(changed.get().at(first.settings()), first.scenario())
-                .map(old -> Answer.of(old.sentences().toArray(String[]::new)))
-                .map(document::with)
-                .orElse(document);
+        Remarks oldBehaviour = OldBehaviour.of(changed.get().at(first.settings()), first.scenario())
+                .map(old -> Remarks.of(Answer.of(old.sentences().toArray(String[]::new))))
+                .orElse(Remarks.NONE);
+        Document document = report.edits(changed.get().request().allEdits())
+                .document(Remarks.of(idle.answer()).and(untested.remarks()).and(oldBehaviour));
         progress.close();
         print(document, result, path);
         Optional<String> unknown = result.isComplete() ? result.unknownPart() : Optional.empty();

@@ -146,7 +146,11 @@ public final class ReplaySession implements Closeable {
         Document report;
         try (ProgressLine percent = new ProgressLine(console, "percent", 100)) {
             report = replay.report(
-                    run, wallMillis, watchers.player(run.result().run()), percent.listener(watchers.interruption()));
+                    run,
+                    wallMillis,
+                    watchers.player(run.result().run()),
+                    figures,
+                    percent.listener(watchers.interruption()));
         }
         if (narrates) {
             console.out().print(PlainText.escaped(report.title()) + "\n\n");
@@ -161,7 +165,7 @@ public final class ReplaySession implements Closeable {
             text = text.withNext(Iterables.concat(FailureAdvice.commands(console, given, result), text.next()));
         }
         files.print(console, files.isJson() ? data : story.below(console, text, result));
-        files.write(figures.map(collector -> collector.addTo(data, result)).orElse(data));
+        files.write(data);
         return ExitCode.OK;
     }
 

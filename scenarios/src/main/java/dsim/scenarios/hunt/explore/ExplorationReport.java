@@ -6,10 +6,12 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Range;
 import dsim.document.Answer;
+import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
+import dsim.document.Remarks;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
@@ -21,6 +23,7 @@ import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.schema.ValueTypes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -51,7 +54,7 @@ public final class ExplorationReport {
     ///
     /// @param failure the sections about the failing scenario, if there is one
     /// @param isInterrupted whether Ctrl-C has ended the search or the shrinking
-    public Document document(List<Section> failure, boolean isInterrupted) {
+    public Document document(List<Section> failure, boolean isInterrupted, Remarks remarks, List<Command> next) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.add(
                 Facts.topLevel(
@@ -72,11 +75,13 @@ public final class ExplorationReport {
                         ? Answer.of()
                         : Answer.of("The search does not cover " + notCovered().getFirst() + ", among other things.")
                                 .showing(levels()));
-        return Document.of(
+        return new Document(
                 "Exploration of " + scenario.name(),
                 status(),
-                summary(isInterrupted),
-                ImmutableList.copyOf(Iterables.concat(failure, sections.build())));
+                remarks.qualified(status(), summary(isInterrupted)),
+                ImmutableList.copyOf(Iterables.concat(failure, sections.build(), remarks.sections())),
+                Optional.empty(),
+                ImmutableList.copyOf(next));
     }
 
     private Status status() {

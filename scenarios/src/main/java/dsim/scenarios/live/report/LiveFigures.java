@@ -1,12 +1,8 @@
 package dsim.scenarios.live.report;
 
-import com.google.common.collect.Iterables;
-import dsim.document.Document;
-import dsim.reports.figure.Figures;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.report.Circumstances;
-import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.report.RunTimeline;
 import dsim.scenarios.show.diagram.LiveMessages;
 import dsim.scenarios.show.diagram.SpaceTimeRecorder;
@@ -25,15 +21,8 @@ public final class LiveFigures {
         return List.of(LiveMessages.feeding(scenario, timeline), diagram.narrating(scenario));
     }
 
-    /// Adds the figures after the report's own.
-    public Document addTo(Document report, RunResult run) {
-        Document drawn = new RunReport(
-                        run,
-                        Circumstances.in(Circumstances.World.LIVE)
-                                .charts(timeline, diagram.nodeNames(run))
-                                .build())
-                .document();
-        return report.presented(
-                plain -> plain.withMainFigures(Iterables.concat(Figures.of(report), Figures.of(drawn))));
+    /// Gives a report the observations of the finished run.
+    public void addTo(Circumstances.Builder report, RunResult run) {
+        report.charts(timeline, diagram.namesOfOthers(run));
     }
 }

@@ -12,6 +12,7 @@ import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Numbers;
+import dsim.document.Remarks;
 import dsim.document.Status;
 import dsim.document.Value;
 import dsim.live.LiveSummary;
@@ -116,7 +117,7 @@ public final class LiveRunReport {
                         observer, own.isPresent() ? ImmutableList.of() : observer.sections(), own, failure()));
         Status status = own.map(Document::status).orElseGet(() -> RunReport.statusOf(run(), failure()));
         addFacts(all);
-        plan.leftOutFaults(result.run().scenario(), status).ifPresent(all::caveat);
+        plan.leftOutFaults(result.run().scenario(), status).map(Remarks::caveat).ifPresent(all::remarks);
         if (result.isolation().isPresent() && !isTruncated) {
             // A failure replaces the answer, but the counts and the lost requests of an isolated process still matter.
             all.remark(Answer.in(result.run().sections()));
@@ -128,7 +129,6 @@ public final class LiveRunReport {
             inputs.addLiveCaveatsTo(
                     all,
                     result.run(),
-                    status,
                     NotApplied.in(plan, result.run().scenario(), plan.isAsPlanned() && !predatesOffsets));
         }
         addUnread(all);

@@ -1,16 +1,17 @@
 package dsim.scenarios.run.report;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsim.document.Answer;
 import dsim.document.Command;
 import dsim.document.Facts.Fact;
+import dsim.document.Remarks;
 import dsim.document.Section;
 import dsim.document.SpaceTime;
 import dsim.scenarios.compile.Edit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /// All that the [RunReport] of a simulated, live or replayed run needs to know beside the result.
 ///
@@ -22,8 +23,6 @@ import java.util.function.UnaryOperator;
 /// @param warnings about the scenario's files
 /// @param facts stand at the end of the whole report
 /// @param opening the answers that precede the run's answer
-/// @param remarks the sections and answers that follow the run's answer
-/// @param caveats the clauses that follow the summary of the verdict
 public record Circumstances(
         World world,
         Extent extent,
@@ -37,8 +36,7 @@ public record Circumstances(
         ImmutableList<String> warnings,
         ImmutableList<Fact> facts,
         ImmutableList<Answer> opening,
-        ImmutableList<Section> remarks,
-        ImmutableList<String> caveats,
+        Remarks remarks,
         ImmutableList<Command> next) {
 
     /// The kind of host on which a run took place.
@@ -65,10 +63,10 @@ public record Circumstances(
         BEGINNING
     }
 
-    /// The observations behind the charts.
+    /// The observations behind the charts. The report of a live run offers them only as figures for files.
     ///
-    /// @param names names the addresses of other programs
-    public record Charts(RunTimeline timeline, UnaryOperator<String> names) {}
+    /// @param names the names of other programs, by their addresses
+    public record Charts(RunTimeline timeline, ImmutableMap<String, String> names) {}
 
     /// Begins the circumstances of an unchanged scenario in the simulator.
     public static Builder simulated() {
@@ -95,8 +93,7 @@ public record Circumstances(
         private final List<String> warnings = new ArrayList<>();
         private final List<Fact> facts = new ArrayList<>();
         private final List<Answer> opening = new ArrayList<>();
-        private final List<Section> remarks = new ArrayList<>();
-        private final List<String> caveats = new ArrayList<>();
+        private Remarks remarks = Remarks.NONE;
         private final List<Command> next = new ArrayList<>();
 
         private Builder(World world) {
@@ -125,10 +122,10 @@ public record Circumstances(
         }
 
         public Builder charts(RunTimeline timeline) {
-            return charts(timeline, UnaryOperator.identity());
+            return charts(timeline, ImmutableMap.of());
         }
 
-        public Builder charts(RunTimeline timeline, UnaryOperator<String> names) {
+        public Builder charts(RunTimeline timeline, ImmutableMap<String, String> names) {
             charts = Optional.of(new Charts(timeline, names));
             return this;
         }
@@ -159,7 +156,11 @@ public record Circumstances(
         }
 
         public Builder remark(Section section) {
-            remarks.add(section);
+            return remarks(Remarks.of(section));
+        }
+
+        public Builder remarks(Remarks further) {
+            remarks = remarks.and(further);
             return this;
         }
 
@@ -170,11 +171,6 @@ public record Circumstances(
 
         public Builder say(String sentence) {
             return say(List.of(sentence));
-        }
-
-        public Builder caveat(String clause) {
-            caveats.add(clause);
-            return this;
         }
 
         public Builder next(Command suggested) {
@@ -196,8 +192,7 @@ public record Circumstances(
                     ImmutableList.copyOf(warnings),
                     ImmutableList.copyOf(facts),
                     ImmutableList.copyOf(opening),
-                    ImmutableList.copyOf(remarks),
-                    ImmutableList.copyOf(caveats),
+                    remarks,
                     ImmutableList.copyOf(next));
         }
     }

@@ -1,7 +1,10 @@
 package dsim.scenarios.run.report;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import com.google.common.primitives.Doubles;
 import dsim.actor.Address;
 import dsim.algorithm.MetricDefinition;
@@ -25,11 +28,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// The charts of a run: roles and faults over time, messages over time, delays, and metrics that are curves.
-record RunCharts(RunResult result, RunTimeline observed) {
+///
+/// @param others the names of other programs, by their addresses
+record RunCharts(RunResult result, RunTimeline observed, ImmutableMap<String, String> others) {
 
     private static final int LANES_MAX = 24;
     private static final int TYPES_MAX = 4;
@@ -69,10 +73,10 @@ record RunCharts(RunResult result, RunTimeline observed) {
     }
 
     /// The figures for files. If the messages get no arrows, they get their chart, even if they are few.
-    ImmutableList<Section> figures(UnaryOperator<String> names) {
+    ImmutableList<Section> figures() {
         ImmutableList.Builder<Section> figures = ImmutableList.builder();
         if (!observed.arrows().isEmpty()) {
-            return figures.add(arrows(names)).addAll(sections()).build();
+            return figures.add(arrows()).addAll(sections()).build();
         }
         figures.addAll(Iterables.filter(sections(), Timeline.class));
         if (!observed.sent().isEmpty()) {
@@ -81,12 +85,12 @@ record RunCharts(RunResult result, RunTimeline observed) {
         return figures.addAll(sections()).build();
     }
 
-    private ArrowDiagram arrows(UnaryOperator<String> nameOf) {
+    private ArrowDiagram arrows() {
         ImmutableList<Arrow> arrows = observed.arrows().stream()
                 .map(arrow -> new Arrow(
                         arrow.type(),
-                        nameOf.apply(arrow.from()),
-                        nameOf.apply(arrow.to()),
+                        others.getOrDefault(arrow.from(), arrow.from()),
+                        others.getOrDefault(arrow.to(), arrow.to()),
                         arrow.sentNanos(),
                         arrow.endNanos(),
                         arrow.fate()))
@@ -97,6 +101,10 @@ record RunCharts(RunResult result, RunTimeline observed) {
         Set<String> ordered = new LinkedHashSet<>();
         nodes().stream().map(Address::host).filter(names::contains).forEach(ordered::add);
         ordered.addAll(names);
+        // A known member gets a line even without a message, unless the figure would become too large.
+        if (Sets.union(ordered, ImmutableSet.copyOf(others.values())).size() <= LANES_MAX) {
+            ordered.addAll(others.values());
+        }
         ImmutableList<ArrowDiagram.Outage> outages = observed.spans().stream()
                 .filter(span -> names.contains(span.node().host()))
                 .map(span -> new ArrowDiagram.Outage(

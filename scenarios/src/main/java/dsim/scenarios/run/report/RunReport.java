@@ -63,7 +63,8 @@ public final class RunReport {
         this.command = circumstances.command();
         this.unreachable = command.unreachable();
         this.overrides = circumstances.overrides().orElse(ImmutableList.of());
-        this.charts = circumstances.charts().map(observed -> new RunCharts(result, observed.timeline()));
+        this.charts =
+                circumstances.charts().map(observed -> new RunCharts(result, observed.timeline(), observed.names()));
     }
 
     /// The status in the report of a run, unless a command has a report of its own.
@@ -76,32 +77,41 @@ public final class RunReport {
                 .map(own -> world == World.LIVE ? own : ReplayedCommand.report(own, ofRun()))
                 .orElseGet(this::ofRun);
         boolean isTruncated = circumstances.extent() == Extent.BEGINNING;
-        String summary = Stream.concat(Stream.of(body.summary()), circumstances.caveats().stream())
-                .filter(clause -> !clause.isEmpty())
-                .collect(Collectors.joining("; "));
         return new Document(
                 body.title(),
                 isTruncated ? Status.INCONCLUSIVE : result.doubts().qualified(body.status()),
                 isTruncated
                         ? "no verdict, because the recording ends at " + RunText.time(result.virtualNanos())
-                        : summary,
+                        : circumstances.remarks().qualified(body.status(), body.summary()),
                 withRemarks(body.sections()),
                 body.data(),
                 ImmutableList.copyOf(Iterables.concat(body.next(), circumstances.next())),
                 body.usageError(),
-                body.presentation());
+                world == World.SIMULATED ? body.presentation() : withLiveFigures(body));
+    }
+
+    /// The figures of a live run follow the figures of its command.
+    private Presentation withLiveFigures(Document body) {
+        Presentation own = body.presentation();
+        return charts.map(drawn -> own.withMainFigures(
+                        Iterables.concat(own.mainFigures(), body.sections(), result.sections(), drawn.figures())))
+                .orElse(own);
     }
 
     /// If a command's own report has no answer, its short form still shows all its sections above the remarks.
     private ImmutableList<Section> withRemarks(List<Section> body) {
         List<Section> all = Lists.newArrayList(Iterables.concat(circumstances.opening(), body));
-        for (Section remark : circumstances.remarks()) {
+        for (Section remark : circumstances.remarks().sections()) {
             if (remark instanceof Answer && all.stream().noneMatch(Answer.class::isInstance)) {
                 all.add(new Answer(ImmutableList.of(), ImmutableList.copyOf(all)));
             }
             all.add(remark);
         }
         return ImmutableList.copyOf(all);
+    }
+
+    private Optional<RunCharts> chartsInReport() {
+        return charts.filter(_ -> world == World.SIMULATED);
     }
 
     private Document ofRun() {
@@ -119,9 +129,8 @@ public final class RunReport {
     }
 
     private Presentation presentation(ReportMetrics metrics, Status status) {
-        ImmutableList<Section> figures = charts.map(drawn ->
-                        drawn.figures(circumstances.charts().orElseThrow().names()))
-                .orElse(ImmutableList.of());
+        ImmutableList<Section> figures =
+                chartsInReport().map(RunCharts::figures).orElse(ImmutableList.of());
         Presentation ofFigures =
                 Presentation.PLAIN.withMainFigures(Iterables.concat(result.sections(), command.sections(), figures));
         if (circumstances.extent() == Extent.NO_CHECK) {
@@ -145,7 +154,7 @@ public final class RunReport {
                 command.sections(),
                 circumstances.diagram(),
                 circumstances.edits().orElse(List.of()));
-        ImmutableList<Section> drawn = charts.map(RunCharts::sections).orElse(ImmutableList.of());
+        ImmutableList<Section> drawn = chartsInReport().map(RunCharts::sections).orElse(ImmutableList.of());
         ReportChecks checks = new ReportChecks(result);
         ReportTimeline timeline = new ReportTimeline(result);
         return ImmutableList.<Section>builder()

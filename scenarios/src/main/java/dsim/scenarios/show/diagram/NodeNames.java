@@ -2,6 +2,7 @@ package dsim.scenarios.show.diagram;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multiset;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.TraceEvent.Kind;
@@ -65,6 +66,11 @@ final class NodeNames {
                 aliases.put(address, "unnamed callers at " + machine);
             }
         });
+    }
+
+    /// The names of other programs, in the order of their addresses.
+    ImmutableSortedMap<String, String> aliases() {
+        return ImmutableSortedMap.copyOf(aliases);
     }
 
     /// The name under which a node or an address is shown.
