@@ -22,11 +22,11 @@ public final class OverlayPictures {
         GraphDiagram drawing = new GraphDiagram("The overlay at the end", overlay.nodes());
         Tally tally = overlay.tally();
         return tally.indexOf(1) < tally.distinct()
-                ? ImmutableList.of(drawing, chart(tally))
+                ? ImmutableList.of(drawing, chart(tally, overlay.doubts().isEmpty()))
                 : ImmutableList.of(drawing);
     }
 
-    private static Chart chart(Tally tally) {
+    private static Chart chart(Tally tally, boolean hasAlpha) {
         double[] degrees =
                 IntStream.range(0, tally.distinct()).mapToDouble(tally::value).toArray();
         double[] shares = IntStream.range(0, tally.distinct())
@@ -38,7 +38,7 @@ public final class OverlayPictures {
                         Axis.log("degree k"),
                         Axis.log("share of peers ≥ k"))
                 .with(Series.points("overlay.degrees", degrees, shares));
-        QuotedFit.of(tally).ifPresent(fit -> {
+        QuotedFit.of(tally).filter(_ -> hasAlpha).ifPresent(fit -> {
             double[] ends = {fit.xMin(), degrees[degrees.length - 1]};
             double[] fitted = Arrays.stream(ends)
                     .map(k -> fit.law().survival(k) * fit.tail() / fit.n())

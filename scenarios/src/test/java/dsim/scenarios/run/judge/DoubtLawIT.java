@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -167,6 +168,31 @@ class DoubtLawIT {
             Shell.Said study = lab.dsim("measure " + kind.study);
             assertEquals(isDoubted ? VACUOUS : 0, study.exitCode(), study.out() + study.err());
         }
+    }
+
+    /// The last two of twelve peers are late. All others link to the two peers before them.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void chartsAndStudiesHaveNoAlphaForUnfinishedJoins(boolean isDoubted) throws IOException {
+        PythonLab.assumePython();
+        PythonLab lab = new PythonLab(directory);
+        lab.write("p.py", """
+                me = int(sys.argv[1])
+                if me <= %d:
+                    for other in range(max(1, me - 2), me): print(f"link p{other}")
+                time.sleep(99)
+                """.formatted(isDoubted ? 10 : 12));
+        lab.write("s.yaml", """
+                stop: {at: 1s}
+                nodes: {p: {python: "p.py {n}", count: 12, watch: [{line: 'link (\\S+)', link: $1}]}}
+                """);
+
+        lab.dsim("run s.yaml --html page.html");
+        JsonNode study = json("measure alpha s.yaml");
+
+        assertEquals(
+                isDoubted, !Files.readString(directory.resolve("page.html")).contains("α = "));
+        assertEquals(isDoubted, study.requiredAt("/overlays/0/alphaShown").isNull());
     }
 
     @Test
