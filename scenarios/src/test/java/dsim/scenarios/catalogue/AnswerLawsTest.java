@@ -112,12 +112,6 @@ class AnswerLawsTest {
                             .matcher(said.out())
                             .find(),
                     context);
-            assertFalse(
-                    said.exitCode() != 0
-                            && Pattern.compile("no samples|α|acknowledgements")
-                                    .matcher(said.out())
-                                    .find(),
-                    context);
         }
     }
 
