@@ -25,7 +25,7 @@ import java.util.Set;
 /// Finds out whether n programs number themselves from 0 or from 1, if neither a rule nor an argument gives their ids.
 /// A printed 0 or n proves the numbering. But a program may also print 0 for "no leader". So the n counts more, and a
 /// 0 proves nothing if a program cannot mean the first node by it: the program begins with the 0 before it has received
-/// any news, turns to it while the first node is down, or gives it up although the first node has kept running.
+/// an announcement, turns to it while the first node is down, or gives it up although the first node has kept running.
 public final class FirstId {
 
     /// The evidence behind each statement that names a program as the leader.
@@ -57,7 +57,7 @@ public final class FirstId {
     private Optional<Address> first = Optional.empty();
     private boolean isFirstDown;
 
-    /// The nodes that may have been told a leader, or have named another leader than 0, since their start.
+    /// The nodes that have been told a leader, or have named another leader than 0, since their start.
     private final Set<Address> informed = new HashSet<>();
 
     /// The nodes whose last word was 0.
@@ -84,13 +84,12 @@ public final class FirstId {
                                 || config.leadsWithoutId());
     }
 
-    /// A call for an election and its answer do not tell who has won.
+    /// Only an announcement tells who has won. An unknown type may be a mere greeting or heartbeat.
     void onDelivery(TraceEvent delivery) {
         if (!isSettled
                 && !informed.contains(delivery.node())
                 && ElectionVerbs.kindOfType(MessageTypes.nameOf(delivery.subject()))
-                        .map(ElectionCost.COORDINATOR::equals)
-                        .orElse(true)) {
+                        .equals(Optional.of(ElectionCost.COORDINATOR))) {
             informed.add(delivery.node());
         }
     }

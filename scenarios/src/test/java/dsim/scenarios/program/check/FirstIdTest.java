@@ -19,17 +19,17 @@ import tools.jackson.databind.json.JsonMapper;
 class FirstIdTest {
 
     /// Each step of the script is one id for all programs, or else one digit for each program. In the step
-    /// `greet`, the programs hear from each other, and in the step `ask` they only call for an election.
+    /// `tell`, the programs send each other an announcement. In `greet` and `ask`, they send other messages.
     private static final String PROGRAM = """
             for step in sys.argv[2].split("x")[1:]:
                 if step == "end":
                     sys.exit()
-                if step in ("greet", "ask"):
+                if step in ("tell", "greet", "ask"):
                     s = socket.socket(type=socket.SOCK_DGRAM)
                     s.bind(("", int(sys.argv[1])))
                     time.sleep(0.1)
                     for port in range(6001, 6005):
-                        s.sendto(b"HELLO" if step == "greet" else b"ELECTION", ("localhost", port))
+                        s.sendto({"tell": b"COORDINATOR", "greet": b"HELLO", "ask": b"ELECTION"}[step], ("localhost", port))
                     time.sleep(0.1)
                     continue
                 print("Leader is", step[int(sys.argv[1]) - 6001] if len(step) == 4 else step)
@@ -62,8 +62,8 @@ class FirstIdTest {
             x3x4         | eventually: leader-agreed, within: 3s | pass
             x3x0         | eventually: leader-agreed, within: 3s | pass
             x1133        | finally: leader-agreed                | fail
-            xgreetx0033  | finally: leader-agreed                | fail
-            xgreetx0033  | always: at-most-one-leader            | fail
+            xtellx0033   | finally: leader-agreed                | fail
+            xtellx0033   | always: at-most-one-leader            | fail
             x1233        | always: at-most-one-leader            | vacuous
             x1233x1233x4 | always: at-most-one-leader            | fail
             x1233x3x4    | always: at-most-one-leader            | vacuous
@@ -86,10 +86,11 @@ class FirstIdTest {
                 crashed.isEmpty() ? "vacuous" : "pass", run.required("verdict").asString());
     }
 
-    /// Nobody can know a leader before it has heard from anybody, so these programs mean "no leader" by their 0.
+    /// Nobody can know a leader before an announcement, so these programs mean "no leader" by their 0.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             x0     | expect: [{finally: leader-agreed}]
+            xgreetx0 | expect: [{finally: leader-agreed}]
             xaskx0 | expect: [{finally: leader-agreed}]
             x0x3   | faults: [{at: 500ms, crash: p1}], expect: [{finally: leader-agreed}]
             x0x0x4 | faults: [{at: 500ms, crash: leader}]
@@ -103,7 +104,7 @@ class FirstIdTest {
 
     @Test
     void followsTheLowestIdThroughItsCrash() throws IOException {
-        JsonNode run = run("xgreetx0x0x1", "faults: [{at: 1500ms, crash: leader}]\nexpect: [{finally: leader-agreed}]");
+        JsonNode run = run("xtellx0x0x1", "faults: [{at: 1500ms, crash: leader}]\nexpect: [{finally: leader-agreed}]");
 
         assertEquals("pass", run.required("verdict").asString(), run::toString);
         assertTrue(run.at("/checks/0/says").asString().contains("p2 leads"), run::toString);
