@@ -57,7 +57,7 @@ enum CountingRule {
                 new Judge(send -> MessageTypes.nameOf(send.subject()).contains("Vote"), new UncountedMessages());
             case NAMES ->
                 new Judge(
-                        new ElectionVerbs()::counts,
+                        shared.of(new Aggregate<>(ElectionVerbs::new))::counts,
                         shared.of(new Aggregate<>(
                                 () -> new UncountedMessages(message -> !isRoutine(message), (_, _) -> false))));
             case ALL_BUT_ROUTINE -> new Judge(send -> !isRoutine(send.subject()), new UncountedMessages());

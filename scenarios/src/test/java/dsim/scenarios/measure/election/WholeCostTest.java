@@ -122,6 +122,18 @@ class WholeCostTest {
         assertNoCost(4, "CHIEF");
     }
 
+    /// The highest node announces itself, and answers no ELECTION. But it answers each probe with OK.
+    @Test
+    void takesNoReplyToAProbeForAMissingAnswer() throws IOException {
+        String program = BULLY.replace("send(answer, [int(sender)])", "send(answer, [int(sender)] * (me < size))")
+                .replace("\"INFO\"", "answer")
+                .replace("time.sleep(0.5)", "send(poll, [size]); time.sleep(0.5)")
+                .replace("has_started = me == 1", "has_started = me == 1; time.sleep(0.1)");
+        write(program, 4, "OK COORDINATOR PROBE", "");
+
+        assertCost(4, 6 + 3 + 3);
+    }
+
     @Test
     void countsALoneAnnouncementAfterACrash() throws IOException {
         write(HEIR, 5, "BEAT", "faults: [{at: 3s, crash: leader}]");
