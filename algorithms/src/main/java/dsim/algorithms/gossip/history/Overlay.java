@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// The graph of live peers. Two peers are linked if each has the other among its neighbours. But in a dialect without
@@ -36,6 +37,11 @@ public final class Overlay extends OverlayGraph implements StateSink {
 
     /// The names of the peers that have reported a link; kept only if [#isOneEndEnough].
     private final Set<String> choosers = new HashSet<>();
+
+    private final Predicate<Address> isPeer;
+
+    /// The peers that have started, but have not joined yet.
+    private final Set<Address> joining = new HashSet<>();
 
     private static final class Peer {
         private boolean hasJoined;
@@ -59,7 +65,9 @@ public final class Overlay extends OverlayGraph implements StateSink {
     /// Creates an empty overlay.
     ///
     /// @param isOneEndEnough whether peers take their neighbours without asking them
-    public Overlay(boolean isOneEndEnough) {
+    /// @param isPeer tells the peers from other nodes, such as seeds
+    public Overlay(boolean isOneEndEnough, Predicate<Address> isPeer) {
+        this.isPeer = isPeer;
         this.isOneEndEnough = isOneEndEnough;
     }
 
@@ -82,10 +90,14 @@ public final class Overlay extends OverlayGraph implements StateSink {
                 declareDead(numberOf(event.node()), numberOf(dead.neighbour().address()));
                 change();
             } else if (event.subject() instanceof Joined joined) {
+                joining.remove(event.node());
                 join(event.node(), joined.self());
                 change();
             }
+        } else if (event.kind() == TraceEvent.Kind.START && isPeer.test(event.node())) {
+            joining.add(event.node());
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            joining.remove(event.node());
             int node = numbers.find(event.node());
             if (node >= 0) {
                 countLinks(node, -1);
@@ -217,6 +229,11 @@ public final class Overlay extends OverlayGraph implements StateSink {
     int degree(Address peer) {
         int number = numbers.find(peer);
         return number < 0 ? 0 : peers.get(number).degree;
+    }
+
+    @Override
+    protected int joining() {
+        return joining.size();
     }
 
     @Override

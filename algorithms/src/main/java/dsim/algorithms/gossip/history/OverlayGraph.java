@@ -10,6 +10,7 @@ import dsim.check.Basis;
 import dsim.check.Doubt;
 import dsim.check.Measurement;
 import dsim.document.GraphDiagram;
+import dsim.document.Numbers;
 import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
@@ -78,21 +79,32 @@ public abstract class OverlayGraph implements TraceSink, Doubt.Source {
         paths = Optional.empty();
     }
 
-    @Override
-    public List<Doubt> doubts() {
-        return unfinishedJoins(tally()).stream().toList();
+    /// The number of running peers that the graph lacks, because they are still joining.
+    protected int joining() {
+        return 0;
     }
 
-    /// The doubt about the α of an overlay in which more than a tenth of the peers have no link. Their joins may be
-    /// unfinished, so the degrees say nothing about a power law.
-    public static Optional<Doubt> unfinishedJoins(Tally degrees) {
-        return 10 * QuotedFit.unlinked(degrees) > degrees.n()
-                ? Optional.of(new Doubt(
-                        Doubt.Kind.MISSING,
-                        Evidence.JOINS,
-                        "more than a tenth of the peers have no link",
-                        "If they only need more time to join, stop later"))
-                : Optional.empty();
+    @Override
+    public List<Doubt> doubts() {
+        return unfinishedJoins(tally(), joining()).stream().toList();
+    }
+
+    /// The doubt about the α of an overlay in which more than a tenth of the peers have no link, or are still joining.
+    /// The degrees then say nothing about a power law.
+    ///
+    /// @param joining the number of further peers, which have no degree yet
+    public static Optional<Doubt> unfinishedJoins(Tally degrees, int joining) {
+        long unfinished = QuotedFit.unlinked(degrees) + joining;
+        long peers = degrees.n() + joining;
+        if (10 * unfinished <= peers) {
+            return Optional.empty();
+        }
+        String state = (unfinished == 1 ? " has " : " have ") + (joining == 0 ? "no link" : "not finished joining");
+        return Optional.of(new Doubt(
+                Doubt.Kind.MISSING,
+                Evidence.JOINS,
+                Numbers.grouped(unfinished) + " of " + Numbers.counted(peers, "peer") + state,
+                "If they only need more time to join, stop later"));
     }
 
     public Tally tally() {

@@ -152,7 +152,7 @@ public final class Classroom {
     }
 
     Overlay overlay() {
-        return listen(new Overlay(/* isOneEndEnough= */ false));
+        return listen(new Overlay(/* isOneEndEnough= */ false, _ -> true));
     }
 
     Classroom crash(Duration at, Address node) {

@@ -28,7 +28,7 @@ class OverlayPathsTest {
 
     private static final int PEERS = 150;
 
-    private final Overlay overlay = new Overlay(/* isOneEndEnough= */ false);
+    private final Overlay overlay = new Overlay(/* isOneEndEnough= */ false, _ -> true);
     private final Graph<Integer, DefaultEdge> graph = new SimpleGraph<>(DefaultEdge.class);
 
     private static PeerId peer(int number) {

@@ -32,7 +32,7 @@ class SeedsKnowTest {
     private static final PeerId C = new PeerId(Address.of("c", 1), 1);
     private static final PeerId A_AGAIN = new PeerId(A.address(), 2);
 
-    private final Overlay overlay = new Overlay(/* isOneEndEnough= */ false);
+    private final Overlay overlay = new Overlay(/* isOneEndEnough= */ false, _ -> true);
     private final SeedLists lists = new SeedLists(overlay);
     private final GossipChecks.SeedsKnow seedsKnow = new GossipChecks.SeedsKnow(lists);
     private final TraceEvent event = new TraceEvent();

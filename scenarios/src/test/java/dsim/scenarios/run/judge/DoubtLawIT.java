@@ -195,6 +195,28 @@ class DoubtLawIT {
         assertEquals(isDoubted, study.requiredAt("/overlays/0/alphaShown").isNull());
     }
 
+    /// A peer starts every 24 ms, and a join needs more than a round trip of 200 ms.
+    @ParameterizedTest
+    @CsvSource({"1s, true", "10s, false"})
+    void shippedPeersThatAreStillJoiningGiveNoAlpha(String end, boolean isDoubted) throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), """
+                stop: {at: %s}
+                network: {latency: 100ms}
+                nodes:
+                  seed: {run: gossip-seed}
+                  peer: {run: gossip-peer, count: 40, start: {every: 24ms}, params: {seeds: seed}}
+                """.formatted(end));
+
+        JsonNode run = json("run s.yaml");
+        JsonNode study = json("measure alpha s.yaml");
+
+        assertEquals(isDoubted, number(run.requiredAt("/metrics/overlay.alpha")).isEmpty());
+        assertEquals(isDoubted, run.has("doubts"));
+        assertEquals(
+                isDoubted,
+                study.requiredAt("/overlays/0/verdictQuoted").asString().equals("untested"));
+    }
+
     @Test
     void aSweepHasNoMeanIfOnlySomeRunsWithholdTheNumber() throws IOException {
         PythonLab.assumePython();
