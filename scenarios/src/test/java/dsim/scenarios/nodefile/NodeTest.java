@@ -260,6 +260,20 @@ class NodeTest {
         assertTrue(story.contains("n1 leads") && story.contains("n2 leads"), story);
     }
 
+    @Test
+    void showsWhatALateHandlerHasSentBeforeItsException() throws IOException {
+        write("record Message(int hops) {}", """
+                public void onStart() { send(self(), new Message(0)); }
+                public void onMessage(Address from, Message message) {
+                    send(self(), new Message(message.hops() + 1));
+                    if (message.hops() == 20_000) throw new IllegalStateException();
+                }""");
+
+        JsonNode run = run(1, "--nodes", "1");
+
+        assertTrue(run.required("story").toString().contains("hops=20001"), run.required("story")::toString);
+    }
+
     /// The loop sends so much that it would push all earlier steps out of the trail, if the second pass repeated it.
     @Test
     void showsTheStepsBeforeALateHandlerThatDoesNotEnd() throws IOException {

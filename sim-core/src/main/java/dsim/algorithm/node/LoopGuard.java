@@ -18,7 +18,7 @@ public final class LoopGuard {
     private static final int ROUNDS_PER_EVENT = 50;
 
     /// The first looks at the time come early, because the rounds may be slow. Their distance then doubles.
-    private static final int ROUNDS_BEFORE_FIRST_LOOK = 1 << 10;
+    private static final int ROUNDS_BEFORE_FIRST_LOOK = 1 << 7;
 
     private static final int ROUNDS_BETWEEN_LOOKS = 1 << 14;
     private static final long UNKNOWN = -1;
@@ -82,6 +82,12 @@ public final class LoopGuard {
             throw endless(PROCESSOR_TIME_MAX.toSeconds() + " s of processor time");
         }
         nextLook = rounds + Math.min(rounds, ROUNDS_BETWEEN_LOOKS);
+    }
+
+    /// Whether an error has ended code that would not have ended by itself.
+    public static boolean hasEnded(Throwable error) {
+        StackTraceElement[] stack = error.getStackTrace();
+        return stack.length > 0 && stack[0].getClassName().equals(LoopGuard.class.getName());
     }
 
     private static AssertionError endless(String limit) {
