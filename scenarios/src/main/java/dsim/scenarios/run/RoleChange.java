@@ -1,10 +1,12 @@
 package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// A change of the nodes that hold a role.
 ///
@@ -19,8 +21,9 @@ public record RoleChange(long atNanos, String role, ImmutableList<Address> holde
         Map<String, Map<Address, Long>> holding = new LinkedHashMap<>();
         for (RoleChange change : changes) {
             Map<Address, Long> since = holding.computeIfAbsent(change.role(), _ -> new LinkedHashMap<>());
+            Set<Address> holders = ImmutableSet.copyOf(change.holders());
             since.entrySet().removeIf(holder -> {
-                boolean isOver = !change.holders().contains(holder.getKey());
+                boolean isOver = !holders.contains(holder.getKey());
                 if (isOver) {
                     spans.add(new NodeSpan(holder.getKey(), holder.getValue(), change.atNanos(), change.role()));
                 }

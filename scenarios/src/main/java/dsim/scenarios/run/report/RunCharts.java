@@ -75,14 +75,15 @@ record RunCharts(RunResult result, RunTimeline observed, ImmutableMap<String, St
     /// The figures for files. If the messages get no arrows, they get their chart, even if they are few.
     ImmutableList<Section> figures() {
         ImmutableList.Builder<Section> figures = ImmutableList.builder();
+        ImmutableList<Section> sections = sections();
         if (!observed.arrows().isEmpty()) {
-            return figures.add(arrows()).addAll(sections()).build();
+            return figures.add(arrows()).addAll(sections).build();
         }
-        figures.addAll(Iterables.filter(sections(), Timeline.class));
+        figures.addAll(Iterables.filter(sections, Timeline.class));
         if (!observed.sent().isEmpty()) {
             figures.add(flow(FLOW));
         }
-        return figures.addAll(sections()).build();
+        return figures.addAll(sections).build();
     }
 
     private ArrowDiagram arrows() {
@@ -96,7 +97,9 @@ record RunCharts(RunResult result, RunTimeline observed, ImmutableMap<String, St
                         arrow.fate()))
                 .collect(ImmutableList.toImmutableList());
         Set<String> names = new LinkedHashSet<>();
-        lanes().stream().filter(nodes()::contains).forEach(node -> names.add(node.host()));
+        lanes(RoleChange.spans(result.roles())).stream()
+                .filter(nodes()::contains)
+                .forEach(node -> names.add(node.host()));
         arrows.forEach(arrow -> names.addAll(List.of(arrow.from(), arrow.to())));
         Set<String> ordered = new LinkedHashSet<>();
         nodes().stream().map(Address::host).filter(names::contains).forEach(ordered::add);
@@ -116,10 +119,11 @@ record RunCharts(RunResult result, RunTimeline observed, ImmutableMap<String, St
     private Timeline timeline() {
         Timeline.Builder line = Timeline.titled("roles", "Roles and faults", wholeRun())
                 .caption("Which node had which role or was down, and the faults.");
-        Set<Address> shown = lanes();
+        List<NodeSpan> roles = RoleChange.spans(result.roles());
+        Set<Address> shown = lanes(roles);
         shown.forEach(node -> line.lane(node.host()));
         double end = Numbers.inSeconds(result.virtualNanos());
-        for (NodeSpan span : Iterables.concat(observed.spans(), RoleChange.spans(result.roles()))) {
+        for (NodeSpan span : Iterables.concat(observed.spans(), roles)) {
             if (shown.contains(span.node())) {
                 line.span(
                         span.node().host(),
@@ -150,15 +154,14 @@ record RunCharts(RunResult result, RunTimeline observed, ImmutableMap<String, St
 
     /// The nodes to show: all if they are few, otherwise those that held a role or were down. In a live run, another
     /// program may hold a role too.
-    private Set<Address> lanes() {
+    private Set<Address> lanes(List<NodeSpan> roles) {
         Set<Address> all = new LinkedHashSet<>(nodes());
-        result.roles().forEach(change -> all.addAll(change.holders()));
+        roles.stream().sorted(Comparator.comparingLong(NodeSpan::fromNanos)).forEach(span -> all.add(span.node()));
         if (all.size() <= LANES_MAX) {
             return all;
         }
         Set<Address> some = new LinkedHashSet<>();
-        result.roles().forEach(change -> some.addAll(change.holders()));
-        observed.spans().forEach(span -> some.add(span.node()));
+        Iterables.concat(roles, observed.spans()).forEach(span -> some.add(span.node()));
         return all.stream()
                 .filter(some::contains)
                 .limit(LANES_MAX)
