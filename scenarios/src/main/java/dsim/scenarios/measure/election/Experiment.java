@@ -79,7 +79,8 @@ record Experiment(Scenario scenario, Electors electors, boolean crashesLeader, i
                                 + ". The group needs a rule that matches the line in which a program names its leader, such as:",
                         ImmutableList.of("watch: [{line: 'Leader is (\\d+)', leader: $1}]"))
                 : new UsageException(
-                        problem + ". The algorithm of an election needs a RoleTracker that reports its leader:",
+                        problem
+                                + ". In a Java file, the winner must call lead(). An algorithm that you describe with the Java API needs a RoleTracker:",
                         ImmutableList.of(".role(\"leader\", \"the elected node\", new Aggregate<>(MyLeaders::new))"));
     }
 
