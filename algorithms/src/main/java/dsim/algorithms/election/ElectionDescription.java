@@ -44,7 +44,7 @@ public final class ElectionDescription {
     /// Identity, role, checks and metrics.
     ///
     /// @param handoverWithin how long two nodes of a group may lead at once during a handover, given the number of all
-    /// nodes
+    ///     nodes
     /// @param counted the messages of an election, each with the word under which it is counted
     /// @param others further messages that are counted, but not in the total
     public static <C extends Record, M, T> Consumer<AlgorithmDefinition.Builder<C, M, T>> of(

@@ -16,8 +16,7 @@ import java.util.stream.Collector;
 import java.util.stream.Collectors;
 
 /// Replaces the methods of `Set`, `Map` and `Collectors` whose results have another order in each process. A user's
-/// file
-/// calls the method of the same name and type in this class instead, which keeps the order of insertion.
+/// file calls the method of the same name and type in this class instead, which keeps the order of insertion.
 public final class OrderedCollections {
 
     private OrderedCollections() {}

@@ -28,8 +28,7 @@ public final class Jobs {
 
     /// The number of parallel runs of a scenario. A run of Python programs often waits for one of their processes, so a
     /// processor has room for two runs. JVMs compile in the background, and keep the processors busy without that.
-    /// There
-    /// are fewer runs if only those fit into the memory.
+    /// There are fewer runs if only those fit into the memory.
     ///
     /// @throws UsageException if it is invalid
     public int count(Scenario scenario) {
