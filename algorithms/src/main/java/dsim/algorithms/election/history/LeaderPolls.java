@@ -1,6 +1,5 @@
 package dsim.algorithms.election.history;
 
-import com.google.common.base.Ascii;
 import dsim.actor.Address;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,7 +29,7 @@ final class LeaderPolls {
 
     /// Whether a message is a poll. Call this once for each message that is named like an announcement, in order.
     boolean isPoll(Address from, Address to, String type) {
-        if (!Ascii.toUpperCase(type).startsWith("GET_")) {
+        if (!ElectionVerbs.mayBePoll(type)) {
             announcers.put(to, from);
             return false;
         }

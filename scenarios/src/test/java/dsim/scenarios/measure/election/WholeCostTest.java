@@ -126,12 +126,21 @@ class WholeCostTest {
     @Test
     void takesNoReplyToAProbeForAMissingAnswer() throws IOException {
         String program = BULLY.replace("send(answer, [int(sender)])", "send(answer, [int(sender)] * (me < size))")
-                .replace("\"INFO\"", "answer")
-                .replace("time.sleep(0.5)", "send(poll, [size]); time.sleep(0.5)")
-                .replace("has_started = me == 1", "has_started = me == 1; time.sleep(0.1)");
+                .replace("\"INFO\"", "answer");
         write(program, 4, "OK COORDINATOR PROBE", "");
 
         assertCost(4, 6 + 3 + 3);
+    }
+
+    /// Each ELECTION is followed by a heartbeat. The winner answers late, and its announcement is acknowledged with OK.
+    @Test
+    void countsAnswersThatFollowOtherMessages() throws IOException {
+        String program = BULLY.replace("send(tell, range(1, me))", "send(tell, range(1, me)); time.sleep(0.1)")
+                .replace("    if me == size:", "    send('BEAT', range(me + 1, size + 1))\n    if me == size:")
+                .replace("print(\"Leader is\", sender)", "print(\"Leader is\", sender); send(answer, [int(sender)])");
+        write(program, 4, "OK COORDINATOR never", "");
+
+        assertCost(4, 6 + 6 + 3);
     }
 
     @Test
