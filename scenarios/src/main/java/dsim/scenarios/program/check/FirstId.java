@@ -84,13 +84,15 @@ public final class FirstId {
                                 || config.leadsWithoutId());
     }
 
-    /// Only an announcement tells who has won. An unknown type may be a mere greeting or heartbeat.
+    /// Only an announcement tells who has won. An unknown type may be a mere greeting or heartbeat, and a poll only
+    /// asks.
     void onDelivery(TraceEvent delivery) {
-        if (!isSettled
-                && !informed.contains(delivery.node())
-                && ElectionVerbs.kindOfType(MessageTypes.nameOf(delivery.subject()))
-                        .equals(Optional.of(ElectionCost.COORDINATOR))) {
-            informed.add(delivery.node());
+        if (!isSettled && !informed.contains(delivery.node())) {
+            String type = MessageTypes.nameOf(delivery.subject());
+            if (ElectionVerbs.kindOfType(type).equals(Optional.of(ElectionCost.COORDINATOR))
+                    && !ElectionVerbs.mayBePoll(type)) {
+                informed.add(delivery.node());
+            }
         }
     }
 

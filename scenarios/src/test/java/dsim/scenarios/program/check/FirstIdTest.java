@@ -19,17 +19,17 @@ import tools.jackson.databind.json.JsonMapper;
 class FirstIdTest {
 
     /// Each step of the script is one id for all programs, or else one digit for each program. In the step
-    /// `tell`, the programs send each other an announcement. In `greet` and `ask`, they send other messages.
+    /// `tell`, the programs send each other an announcement. In `greet`, `ask` and `poll`, they send other messages.
     private static final String PROGRAM = """
             for step in sys.argv[2].split("x")[1:]:
                 if step == "end":
                     sys.exit()
-                if step in ("tell", "greet", "ask"):
+                if step in ("tell", "greet", "ask", "poll"):
                     s = socket.socket(type=socket.SOCK_DGRAM)
                     s.bind(("", int(sys.argv[1])))
                     time.sleep(0.1)
                     for port in range(6001, 6005):
-                        s.sendto({"tell": b"COORDINATOR", "greet": b"HELLO", "ask": b"ELECTION"}[step], ("localhost", port))
+                        s.sendto({"tell": b"COORDINATOR", "greet": b"HELLO", "ask": b"ELECTION", "poll": b"GET_LEADER"}[step], ("localhost", port))
                     time.sleep(0.1)
                     continue
                 print("Leader is", step[int(sys.argv[1]) - 6001] if len(step) == 4 else step)
@@ -91,6 +91,7 @@ class FirstIdTest {
     @CsvSource(delimiter = '|', textBlock = """
             x0     | expect: [{finally: leader-agreed}]
             xgreetx0 | expect: [{finally: leader-agreed}]
+            xpollx0 | expect: [{finally: leader-agreed}]
             xaskx0 | expect: [{finally: leader-agreed}]
             x0x3   | faults: [{at: 500ms, crash: p1}], expect: [{finally: leader-agreed}]
             x0x0x4 | faults: [{at: 500ms, crash: leader}]
