@@ -274,6 +274,17 @@ class NodeTest {
         assertTrue(run.required("story").toString().contains("hops=20001"), run.required("story")::toString);
     }
 
+    @Test
+    void placesAnEndlessRecursionInTheUsersFile() throws IOException {
+        write("record Message(int hops) {}", """
+                public void onStart() { send(self(), new Message(0)); onStart(); }
+                public void onMessage(Address from, Message message) {}""");
+
+        String failure = run(1, "--nodes", "1").required("checks").toString();
+
+        assertTrue(failure.contains("Mine.java:") && !failure.contains("at dsim."), failure);
+    }
+
     /// The loop sends so much that it would push all earlier steps out of the trail, if the second pass repeated it.
     @Test
     void showsTheStepsBeforeALateHandlerThatDoesNotEnd() throws IOException {

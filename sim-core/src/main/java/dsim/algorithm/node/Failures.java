@@ -1,5 +1,6 @@
 package dsim.algorithm.node;
 
+import java.util.Arrays;
 import java.util.Objects;
 
 /// Turns whatever a user's code throws into a failure that a report can show.
@@ -16,13 +17,22 @@ final class Failures {
             case OutOfMemoryError ofMachine -> throw ofMachine;
             case ClassCastException _ -> at(thrown, new ClassCastException(withoutLoaders(thrown)));
             case RuntimeException _, AssertionError _ -> thrown;
-            case StackOverflowError _ -> at(thrown, new AssertionError("a recursion has not ended"));
+            case StackOverflowError _ -> endlessRecursion(thrown);
             case LinkageError _ -> {
                 Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
                 yield at(cause, new AssertionError("a class could not be initialized: " + cause));
             }
             default -> at(thrown, new AssertionError(thrown.toString()));
         };
+    }
+
+    /// The stack may overflow in a call of dsim or of the JDK, so the place begins with the user's last call.
+    private static Throwable endlessRecursion(Throwable overflow) {
+        Throwable failure = new AssertionError("a recursion has not ended");
+        failure.setStackTrace(Arrays.stream(overflow.getStackTrace())
+                .dropWhile(call -> call.getClassName().matches("(dsim|java|jdk|sun|com\\.google)\\..*"))
+                .toArray(StackTraceElement[]::new));
+        return failure;
     }
 
     /// The JVM names the class loaders in parentheses, with their identity hashes.
