@@ -60,6 +60,7 @@ class ElectionMessagesOrderTest {
             Send send = ready.remove(random.nextInt(ready.size()));
             metric.on(event(send));
             if (send.type().equals("ELECTION")) {
+                metric.on(event(TraceEvent.Kind.DELIVER, send.to(), send.from(), send.type()));
                 ready.add(new Send(send.to(), send.from(), answer));
                 if (started.add(send.to())) {
                     ready.addAll(election(send.to(), n, announcement));
@@ -85,16 +86,11 @@ class ElectionMessagesOrderTest {
     }
 
     private static TraceEvent event(Send send) {
-        Payload message = new Payload(send.type(), send.type(), ByteString.empty(), true);
-        return new TraceEvent()
-                .set(
-                        TraceEvent.Kind.SEND,
-                        0,
-                        Address.of("p" + send.from(), 1),
-                        Address.of("p" + send.to(), 1),
-                        message,
-                        1,
-                        0,
-                        "");
+        return event(TraceEvent.Kind.SEND, send.from(), send.to(), send.type());
+    }
+
+    private static TraceEvent event(TraceEvent.Kind kind, int node, int peer, String type) {
+        Payload message = new Payload(type, type, ByteString.empty(), true);
+        return new TraceEvent().set(kind, 0, Address.of("p" + node, 1), Address.of("p" + peer, 1), message, 1, 0, "");
     }
 }

@@ -143,6 +143,48 @@ class WholeCostTest {
         assertCost(4, 6 + 6 + 3);
     }
 
+    /// The second node answers 0.5 s late, just when a heartbeat arrives.
+    @Test
+    void countsAnAnswerThatLeavesWhenAHeartbeatArrives() throws IOException {
+        write("""
+                me = int(sys.argv[1]); s = socket.socket(type=socket.SOCK_DGRAM); s.bind(("127.0.0.1", 5000 + me))
+                def send(word): s.sendto(f"{word} {me}".encode(), ("127.0.0.1", 5003 - me))
+                def beat():
+                    while True: time.sleep(0.1); send("BEAT")
+                time.sleep(1)
+                if me == 1:
+                    send("ELECTION"); threading.Thread(target=beat).start(); s.recv(99); s.recv(99)
+                else:
+                    s.recv(99); [s.recv(99) for _ in range(5)]; send("OK"); send("COORDINATOR")
+                print("Leader is 2"); time.sleep(99)
+                """, 2, "", "");
+
+        assertEquals(3, costOfRun("--latency 10ms"));
+    }
+
+    /// The ELECTION goes to a node that is down. After its restart, that node replies late to a probe.
+    @Test
+    void expectsNoAnswerToAnElectionThatWasLost() throws IOException {
+        write("""
+                me = int(sys.argv[1]); s = socket.socket(type=socket.SOCK_DGRAM); s.bind(("127.0.0.1", 5000 + me))
+                def send(word): s.sendto(f"{word} {me}".encode(), ("127.0.0.1", 5003 - me))
+                if me == 1:
+                    time.sleep(2); send("ELECTION"); time.sleep(2); send("COORDINATOR"); send("PROBE")
+                else:
+                    s.recv(99); s.recv(99); time.sleep(0.1); send("OK")
+                print("Leader is 1"); time.sleep(99)
+                """, 2, "", "faults: [{at: 1s, for: 2s, crash: p2}]");
+
+        assertEquals(2, costOfRun(""));
+    }
+
+    private int costOfRun(String options) {
+        return JsonMapper.shared()
+                .readTree(lab.dsim(("run lab.yaml --json " + options).strip()).out())
+                .requiredAt("/metrics/election.messages/value")
+                .asInt();
+    }
+
     @Test
     void countsALoneAnnouncementAfterACrash() throws IOException {
         write(HEIR, 5, "BEAT", "faults: [{at: 3s, crash: leader}]");
