@@ -46,7 +46,16 @@ public final class FlowText {
                 && !text.endsWith(" ")
                 && !text.contains("  ")
                 && !text.contains(" #")
-                && text.chars().allMatch(c -> isLetterOrDigit(c) || INSIDE.indexOf(c) >= 0);
+                && hasOnlyPlainCharacters(text);
+    }
+
+    private static boolean hasOnlyPlainCharacters(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (!isLetterOrDigit(text.charAt(i)) && INSIDE.indexOf(text.charAt(i)) < 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean isLetterOrDigit(int c) {

@@ -2,7 +2,6 @@ package dsim.scenarios.yaml;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import java.util.regex.Pattern;
 
 /// A text with values of a scenario: a file, an option, a variable.
 public final class Source {
@@ -20,7 +19,7 @@ public final class Source {
         DEFAULT
     }
 
-    private static final Splitter LINES = Splitter.on(Pattern.compile("\r\n|\r|\n"));
+    private static final Splitter LINES = Splitter.on('\n');
 
     private final Kind kind;
     private final String name;
@@ -32,7 +31,7 @@ public final class Source {
         this.kind = kind;
         this.name = name;
         this.text = text;
-        this.lines = ImmutableList.copyOf(LINES.split(text));
+        this.lines = ImmutableList.copyOf(LINES.split(text.replace("\r\n", "\n").replace('\r', '\n')));
         this.columns = lines.stream()
                 .mapToInt(line -> line.codePointCount(0, line.length()))
                 .toArray();
