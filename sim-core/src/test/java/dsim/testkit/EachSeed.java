@@ -31,13 +31,9 @@ final class EachSeed implements TestTemplateInvocationContextProvider {
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         SeededTest test = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), SeededTest.class)
                 .orElseThrow();
-        int count = share(test.seeds(), Integer.getInteger("seeds.percent", 100));
+        Sample sample = context.getTags().contains("proof") ? Sample.BEFORE_RELEASE : Sample.BEFORE_PROOFS;
+        int count = sample.of(test.seeds());
         return Stream.of(new Loop(seeds(count, test.pinned(), Optional.ofNullable(System.getProperty("seed")))));
-    }
-
-    /** A part of the seeds, but no fewer than five. */
-    static int share(int count, int percent) {
-        return Math.min(count, Math.max(5, count * percent / 100));
     }
 
     /** The requested seed, else the pinned ones and those from 1 up. */

@@ -30,14 +30,6 @@ class EachSeedTest {
         assertEquals(List.of(Seed.of(17)), seeds);
     }
 
-    @Test
-    void runsAPartOfManySeeds() {
-        assertEquals(60, EachSeed.share(300, 20));
-        assertEquals(5, EachSeed.share(20, 20));
-        assertEquals(2, EachSeed.share(2, 20));
-        assertEquals(300, EachSeed.share(300, 100));
-    }
-
     @SeededTest(seeds = 2)
     void callsTheMethodWithEachSeed(Seed seed) {
         called.add(seed);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(EachSeed.class)
 public @interface SeededTest {
 
-    /** The number of seeds, from 1 up. Maven runs a fifth of them, and with {@code -Pproofs} all. */
+    /// The number of seeds, from 1 up. The quickest build that runs the test tries only a [Sample] of them.
     int seeds() default 100;
 
     /** Seeds that have failed before. They run first. */

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,11 +47,12 @@ class CauseLawsTest {
         "bully-coordinator-collapses, p5 p8 p9, 1500, 4000, 20",
         "torrent-server-against-peers, client1 peer1, 1, 50000, 1"
     })
+    @Tag("proof")
     void theCausesAreEnoughAndEachOfThemIsNeeded(String lab, String nodes, int fromMillis, int toMillis, int questions)
             throws IOException {
         List<String> names = Splitter.on(' ').splitToList(nodes);
         Random random = new Random(lab.hashCode());
-        for (int i = 0; i < Math.max(1, questions * Integer.getInteger("seeds.percent", 100) / 100); i++) {
+        for (int i = 0; i < Sample.BEFORE_RELEASE.of(questions, Math.max(1, questions / 5)); i++) {
             String question = lab + " --seed " + random.nextInt(1000) + (random.nextBoolean() ? " --loss 10%" : "");
             for (int faults = 1 + random.nextInt(2); faults > 0; faults--) {
                 question +=
