@@ -36,6 +36,18 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>dsim</groupId>
+      <artifactId>scenarios</artifactId>
+      <version>${project.version}</version>
+      <classifier>testkit</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dsim</groupId>
+      <artifactId>sim-core</artifactId>
+      <classifier>testkit</classifier>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>

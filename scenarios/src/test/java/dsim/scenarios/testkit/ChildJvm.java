@@ -1,5 +1,7 @@
 package dsim.scenarios.testkit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
@@ -15,12 +17,13 @@ import java.util.stream.Collectors;
 
 /// The command line that starts dsim from the class path of the tests. Like the launcher, it uses an archive of parsed
 /// classes, which saves about a second for each start. Java archives only the classes of jars, and only if the jars
-/// come first in the class path.
-final class ChildJvm {
+/// come first in the class path. So Maven gives the tests even the classes of this module as a jar.
+public final class ChildJvm {
 
     private static final String JAVA = ProcessHandle.current().info().command().orElse("java");
     private static final Path FOLDER = Path.of("target", "test-archive").toAbsolutePath();
     private static final Path ARCHIVE = FOLDER.resolve("classes.jsa");
+    private static final Path OUTPUT = FOLDER.resolve("output.txt");
 
     private static final List<String> CLASS_PATH = Splitter.on(File.pathSeparator)
             .omitEmptyStrings()
@@ -32,17 +35,17 @@ final class ChildJvm {
     private ChildJvm() {}
 
     /// The words before dsim's arguments. If Java cannot use the archive, it starts without the archive.
-    static synchronized ImmutableList<String> command() throws IOException {
+    public static synchronized ImmutableList<String> command() throws IOException {
         Files.createDirectories(FOLDER);
         try (FileChannel lock =
                 FileChannel.open(FOLDER.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock(); // the JVMs of all tests share the archive
             renewArchive();
         }
-        return commandWith("-XX:SharedArchiveFile=" + ARCHIVE);
+        return commandWith("-XX:SharedArchiveFile=" + ARCHIVE, Main.class);
     }
 
-    private static ImmutableList<String> commandWith(String option) {
+    private static ImmutableList<String> commandWith(String option, Class<?> main) {
         Iterable<String> jarsFirst =
                 Iterables.concat(JARS, Iterables.filter(CLASS_PATH, entry -> !JARS.contains(entry)));
         return ImmutableList.of(
@@ -53,7 +56,7 @@ final class ChildJvm {
                 "-XX:+UseSerialGC",
                 "-cp",
                 String.join(File.pathSeparator, jarsFirst),
-                Main.class.getName());
+                main.getName());
     }
 
     /// An archive fits only the Java and the jars for which it was made.
@@ -65,10 +68,8 @@ final class ChildJvm {
         if (Files.exists(stampFile) && Files.readString(stampFile).equals(stamp)) {
             return;
         }
-        run(ImmutableList.<String>builder()
-                .addAll(commandWith("-XX:DumpLoadedClassList=classes.txt"))
-                .add("live", "run", "bully-leader-crash", "--as-planned=false", "--for", "1ms")
-                .build());
+        int exitCode = run(commandWith("-XX:DumpLoadedClassList=classes.txt", ChildJvm.class));
+        assertEquals(0, exitCode, Files.readString(OUTPUT));
         run(List.of(
                 JAVA,
                 "-Xshare:dump",
@@ -79,13 +80,24 @@ final class ChildJvm {
         Files.writeString(stampFile, stamp);
     }
 
-    private static void run(List<String> command) throws IOException {
-        new ProcessBuilder(command)
+    /// Loads the classes that belong into the archive, by the kinds of command that tests start most often.
+    static void main() throws IOException {
+        Commands dsim = new Commands(Files.createTempDirectory(Path.of("").toAbsolutePath(), "commands"));
+        dsim.run("live run bully-leader-crash --as-planned=false --for 1ms --record live.rec");
+        dsim.run("replay live.rec");
+        dsim.run("serve gcd --port 0 --for 1ms");
+        dsim.run("run bully-leader-crash --narrate");
+        dsim.run("sweep bully-leader-crash --seeds 1..2 --json");
+    }
+
+    private static int run(List<String> command) throws IOException {
+        return new ProcessBuilder(command)
                 .directory(FOLDER.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(FOLDER.resolve("output.txt").toFile())
+                .redirectOutput(OUTPUT.toFile())
                 .start()
                 .onExit()
-                .join();
+                .join()
+                .exitValue();
     }
 }

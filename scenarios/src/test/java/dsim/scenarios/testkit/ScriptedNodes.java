@@ -8,7 +8,6 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.python.Interpreter;
-import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.yaml.ResourceLoader;
@@ -43,7 +42,7 @@ public record ScriptedNodes(Path directory) {
 
     public Scenario read(String yaml) throws IOException {
         Files.writeString(directory.resolve("s.yaml"), yaml);
-        return new ScenarioReader(AlgorithmRegistry.ofClassPath())
+        return new ScenarioReader(Shell.SHIPPED.get())
                 .read("s.yaml", ResourceLoader.folder(directory), Overrides.none())
                 .orThrow();
     }

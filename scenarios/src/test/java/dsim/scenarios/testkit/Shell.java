@@ -30,7 +30,7 @@ public final class Shell {
     };
 
     /** All commands share this registry, because finding and describing the algorithms takes longer than most commands. */
-    private static final Supplier<AlgorithmRegistry> SHIPPED = Suppliers.memoize(AlgorithmRegistry::ofClassPath);
+    static final Supplier<AlgorithmRegistry> SHIPPED = Suppliers.memoize(AlgorithmRegistry::ofClassPath);
 
     private final Path directory;
     private final Ticker clock;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dsim.scenarios.testkit.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,6 +69,9 @@ final class Visitor implements AutoCloseable {
                         "--disable-component-update",
                         "--disable-background-networking",
                         "--disable-smooth-scrolling",
+                        // Chromium would draw parts of its own window as pages, and optimize runs that soon end.
+                        "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton",
+                        "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering --wasm-lazy-validation",
                         "--force-prefers-reduced-motion",
                         "--host-resolver-rules=MAP * ~NOTFOUND")
                 .setExperimentalOption("prefs", Map.of("download.default_directory", downloads.toString()));
@@ -100,15 +104,9 @@ final class Visitor implements AutoCloseable {
         Path page = directory.resolve(command.replaceAll("\\W+", "-") + ".html");
         if (!Files.exists(page)) {
             List<String> words = new ArrayList<>(List.of(command.split(" ")));
-            words.addFirst(Path.of("target/dsim").toAbsolutePath().toString());
             words.addAll(List.of("--html", page.toString()));
-            Path output = directory.resolve("output.txt");
-            new ProcessBuilder(words)
-                    .directory(directory.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start()
-                    .waitFor();
+            Shell.Said said = Shell.in(directory).run(words.toArray(String[]::new));
+            Path output = Files.writeString(directory.resolve("output.txt"), said.err() + said.out());
             assertTrue(Files.exists(page), Files.readString(output));
         }
         return page;

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Published libraries run without options for the simulator. The profile `proofs` copies their jars from Maven
+/// Published libraries run without options for the simulator. The profile `release` copies their jars from Maven
 /// Central.
-@Tag("proof")
+@Tag("release")
 class JavaLibrariesIT {
 
     private static final Path DRIVERS = Path.of("src/test/resources/dsim/scenarios/program/jvm/libraries");
@@ -23,7 +23,7 @@ class JavaLibrariesIT {
     @ParameterizedTest
     @ValueSource(strings = {"jeromq", "grpc", "jgroups-raft", "zookeeper", "pekko"})
     void surviveACrashAndReplayInAnotherFolder(String library, @TempDir Path directory) throws IOException {
-        assumeTrue(Files.isDirectory(JARS), "needs -Pproofs");
+        assumeTrue(Files.isDirectory(JARS), "needs -Prelease");
         JavaLab lab = new JavaLab(directory.resolve("lab"));
         lab.copy(DRIVERS.resolve(library), "");
         lab.copy(JARS.resolve(library), "lib");
@@ -36,7 +36,7 @@ class JavaLibrariesIT {
 
     @Test
     void zooKeeperSurvivesAPowerLossOnlyIfItSyncs(@TempDir Path directory) throws IOException {
-        assumeTrue(Files.isDirectory(JARS), "needs -Pproofs");
+        assumeTrue(Files.isDirectory(JARS), "needs -Prelease");
         JavaLab lab = new JavaLab(directory);
         lab.copy(DRIVERS.resolve("zookeeper-power"), "");
         lab.copy(JARS.resolve("zookeeper"), "lib");
