@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.testkit.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ class OutageHistoriesTest {
     @Tag("proof")
     void agreesWithBruteForceIfOneAnswerIsChanged(int values, boolean hasCas) {
         int failures = 0;
-        int seeds = Integer.getInteger("histories", 3000);
+        int seeds = Integer.getInteger("histories", Sample.BEFORE_RELEASE.of(3000));
         for (int seed = 0; seed < seeds; seed++) {
             List<Operation> history = new RandomHistory(2 + seed % 3, values, 0.2, hasCas).draw(9, seed);
             changeAnAnswer(history, new Random(seed));
@@ -52,6 +53,7 @@ class OutageHistoriesTest {
         "1000, 30, 5, true",
         "1000, 30, 200, false"
     })
+    @Tag("proof")
     void decidesLongHistoriesInBothDirections(int operations, int clients, int values, boolean hasCas) {
         List<Operation> history = new RandomHistory(clients, values, 0.05, hasCas).draw(operations, 1);
         long end = history.size();
@@ -76,7 +78,7 @@ class OutageHistoriesTest {
     }
 
     @Test
-    @Tag("proof")
+    @Tag("release")
     void givesUpOnAHardHistoryButStillFindsAContradictionInAnotherKey() {
         List<Operation> history = new RandomHistory(100, 0, 0.05, true).draw(10_000, 1);
         assertEquals(0, verdict(history).evaluated());

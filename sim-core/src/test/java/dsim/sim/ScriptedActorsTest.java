@@ -35,7 +35,7 @@ class ScriptedActorsTest {
         assertLawful(0, 300, usesSockets);
     }
 
-    @Tag("proof")
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void obeyTheLawsInThousandsOfRuns(boolean usesSockets) {

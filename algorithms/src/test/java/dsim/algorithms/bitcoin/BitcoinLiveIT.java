@@ -113,6 +113,7 @@ class BitcoinLiveIT {
 
     @ParameterizedTest
     @EnumSource(NodeProfile.class)
+    @Tag("proof")
     void fetchesABlockFromEachImplementation(NodeProfile family) throws Exception {
         List<Observation> facts = new ArrayList<>();
         try (LiveHost host = host(facts)) {

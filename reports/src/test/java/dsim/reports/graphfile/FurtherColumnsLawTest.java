@@ -13,6 +13,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
 import dsim.reports.stats.Tally;
+import dsim.testkit.Sample;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -77,7 +78,7 @@ class FurtherColumnsLawTest {
     @ParameterizedTest
     @ValueSource(strings = {"peer,delay,neighbour\n", "a,b,c\n", ""})
     void takesNoDelaysForTheNodesOfATree(String header) {
-        for (int seed = 1; seed <= 60; seed++) {
+        for (int seed = 1; seed <= Sample.BEFORE_PROOFS.of(60); seed++) {
             Random random = new Random(seed * 1_000_003L);
             List<Integer> names = new ArrayList<>(
                     IntStream.rangeClosed(1, 5 * seed + 5).boxed().toList());
@@ -97,7 +98,7 @@ class FurtherColumnsLawTest {
     @ParameterizedTest
     @CsvSource({"12, 5000, b", "20, 5000, b", "8, 10, delay", "12, 10, delay", "20, 10, rtt"})
     void takesNoDelaysForTheNodesOfASmallGraph(int peers, int delayMax, String heading) {
-        for (int seed = 0; seed < 100; seed++) {
+        for (int seed = 0; seed < Sample.BEFORE_PROOFS.of(100); seed++) {
             Random random = new Random(seed * 7919L + peers);
             List<Integer> names =
                     new ArrayList<>(IntStream.rangeClosed(1, peers).boxed().toList());
@@ -129,7 +130,7 @@ class FurtherColumnsLawTest {
     /// Shuffled names hide the order in which the graph grew, and two nodes link to themselves.
     @Test
     void takesNoDelaysForTheNodesOfAGraphWithLoops() {
-        for (int seed = 1; seed <= 60; seed++) {
+        for (int seed = 1; seed <= Sample.BEFORE_PROOFS.of(60); seed++) {
             Random random = new Random(seed * 1_000_003L);
             List<Edge> grown = graph(random);
             int nodes = grown.stream().mapToInt(Edge::source).max().orElseThrow();
@@ -386,7 +387,7 @@ class FurtherColumnsLawTest {
     }
 
     @Test
-    @Tag("proof")
+    @Tag("release")
     void neverReadsAnotherGraphInManyTables() {
         assertTrue(refusedAmong(1000, false) < 250);
     }

@@ -64,7 +64,7 @@ class BootstrapTest {
      * The interval holds the true exponent in 95 % of the cases, although x_min is fitted: 190 of 200 expected, with a standard
      * deviation of 3.1. One that takes x_min for known, α ± 1.96 (α − 1)/√tail, holds it in 178.
      */
-    @Tag("proof")
+    @Tag("release")
     @Test
     void hasAnIntervalWithItsConfidenceLevel() {
         PowerLaw law = new PowerLaw(Scale.DISCRETE, 2.2, 10);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.reports.stats.MeanInterval.Kind;
+import dsim.testkit.Sample;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -94,8 +95,12 @@ class MeanIntervalTest {
         return Math.abs(there - back) / 2;
     }
 
+    static List<Law> sampleOfLaws() {
+        return Sample.BEFORE_RELEASE.every(4, laws());
+    }
+
     @ParameterizedTest
-    @MethodSource("laws")
+    @MethodSource("sampleOfLaws")
     @Tag("proof")
     void coversTheMeanAsOftenAsTheManualSays(Law law) {
         Random random = new Random(1);

@@ -68,6 +68,7 @@ class PowerLawStudyTest {
     }
 
     @Test
+    @Tag("proof")
     void findsNoPowerLawInTheHalfGraph() {
         for (int nodes : new int[] {10, 200, 1000}) {
             Tally degrees = Tally.of(Degrees.halfGraph(nodes, true));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,17 +75,10 @@ class AnswerLawsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("smallLabs")
-    @Tag("proof")
-    void showsEveryAddedFault(Lab lab) {
-        ask(lab, 3);
-    }
-
-    @ParameterizedTest
     @MethodSource("allLabs")
     @Tag("proof")
     void showsEveryAddedFaultOfMoreQuestions(Lab lab) {
-        ask(lab, 12);
+        ask(lab, Sample.BEFORE_RELEASE.of(12));
     }
 
     private void ask(Lab lab, int questions) {

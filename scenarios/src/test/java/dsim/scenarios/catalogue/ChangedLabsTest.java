@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ class ChangedLabsTest {
                 "chord-paper-ring --ids 1,4,9 --nodes 4 | 2 | --nodes 3 | different",
                 "chord-paper-ring --ids 1,4,4 | 2 | different | --nodes",
             })
+    @Tag("proof")
     void namesTheCause(String arguments, int exitCode, String cause, String otherCause) {
         Shell.Said said = run("run " + arguments + " --brief");
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ class ChordFingersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--nodes 2", "--nodes 3", "--nodes 3 --crash n3@60s", "--nodes 5 --crash n3@60s+20s"})
+    @Tag("proof")
     void followTheDefinition(String change) {
         for (int seed = 1; seed <= 6; seed++) {
             String command = "run chord-lab --seed " + seed + " " + change;

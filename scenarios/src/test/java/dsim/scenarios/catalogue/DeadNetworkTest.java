@@ -51,6 +51,7 @@ class DeadNetworkTest {
 
     @ParameterizedTest
     @MethodSource("others")
+    @Tag("proof")
     void doesNotPass(String name) {
         assertPassesOnlyAsASurvivor(name);
     }

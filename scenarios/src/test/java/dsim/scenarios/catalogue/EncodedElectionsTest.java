@@ -11,6 +11,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,6 +76,7 @@ class EncodedElectionsTest {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @Tag("proof")
     void keepTheirVerdictsAndCosts(String algorithm, List<Integer> order, String pause, String fault) {
         String scenario = scenario(algorithm, order, pause, fault);
 

@@ -55,6 +55,7 @@ class ExerciseTermsLawTest {
             chord    | --bits 5 --ids 1,4,9,11,14,18,20,21,28 --starter 1 --key 26,12 | 18; 21; 28; 14
             chord    | --bits 4 --ids 3,7,11,14 --starter 7 --key 4,mango,15       | mango; 11; 14
             """)
+    @Tag("proof")
     void samplesChangeNothing(String lab, String options, String quantities) throws IOException {
         String shipped = new String(AlgorithmRegistry.ofClassPath().scenarios().read(lab + "-lab.yaml"), UTF_8);
         String other = shipped.replace("offset: +", "offset: -1")

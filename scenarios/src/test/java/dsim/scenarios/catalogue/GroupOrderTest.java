@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /// New members that ask for the order of their group, as the members of `live bully` do. The messages are encoded, so
 /// that they name their sender only if the dialect does.
@@ -105,6 +106,7 @@ class GroupOrderTest {
     }
 
     @SeededTest(seeds = 300)
+    @Tag("proof")
     void newMembersFindTheOrderAlthoughTheyStartTogether(Seed seed) {
         Group group = Group.of(seed, 1, 4);
         String scenario = group.scenario("");

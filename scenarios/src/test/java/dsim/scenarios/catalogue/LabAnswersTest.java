@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class LabAnswersTest {
             1 | chord-partition       | network.loss=90%
             1 | berkeley-lab          | nodes.mit.params.adjust=none stop.at=20s
             """)
+    @Tag("proof")
     void aVerdictIsAboutThePurpose(int exitCode, String scenario, String settings) {
         run(exitCode, scenario, settings.split(" "));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ class LabLimitsTest {
     /// A lap of eight nodes takes 8 × 150 ms.
     @ParameterizedTest
     @CsvSource({"--until 9s", "--set stop.max-events=500"})
+    @Tag("proof")
     void aRingNamesATimeoutThatIsShorterThanItsLap(String end) {
         String ring = "ring --latency 150ms " + end + " --coordinator-within ";
 

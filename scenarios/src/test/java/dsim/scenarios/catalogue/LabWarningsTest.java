@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class LabWarningsTest {
             raft-leader-crash          | --partition n1@1ms                 | but n1 has not reached entry 2
             arbitrage-three-step-loops | --loss 50%                         | arbitrage.recall is
             """)
+    @Tag("proof")
     void warnsOnlyAfterTheChange(String lab, String change, String warning) {
         String changed = brief(lab + " " + change);
 
@@ -43,6 +45,7 @@ class LabWarningsTest {
     }
 
     @Test
+    @Tag("proof")
     void aComparisonDoubtsTheAlphaOfFewPeers() {
         brief("gossip-lab --nodes 6 --out saved");
 

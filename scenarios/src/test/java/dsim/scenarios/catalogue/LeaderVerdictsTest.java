@@ -36,6 +36,7 @@ class LeaderVerdictsTest {
 
     /// Both faults drop the same messages. Only behind a partition, a short overlap is no handover.
     @Test
+    @Tag("proof")
     void agreeWithTheTimelineOfTheSameReport() {
         Set<Boolean> seen = new TreeSet<>();
         int shortSplits = 0;

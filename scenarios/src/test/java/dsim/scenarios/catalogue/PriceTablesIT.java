@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,13 +38,14 @@ class PriceTablesIT {
     /// pairs.
     static Stream<Arguments> large() {
         return Stream.concat(
-                IntStream.range(16, 64)
+                IntStream.range(16, 16 + Sample.BEFORE_RELEASE.of(48))
                         .mapToObj(seed -> Arguments.of(List.of(4, 6, 12, 29, 45).get(seed % 5), seed)),
                 Stream.of(Arguments.of(70, 1), Arguments.of(150, 14)));
     }
 
     @ParameterizedTest
     @MethodSource("small")
+    @Tag("proof")
     void aSmallTableHasOneAnswer(int currencies, int seed) throws IOException {
         assertOneAnswer(currencies, seed);
     }
@@ -56,7 +58,7 @@ class PriceTablesIT {
     }
 
     static IntStream hard() {
-        return IntStream.range(64, 96);
+        return IntStream.range(64, 64 + Sample.BEFORE_RELEASE.of(32));
     }
 
     @Tag("proof")
@@ -68,6 +70,7 @@ class PriceTablesIT {
 
     @ParameterizedTest
     @CsvSource({"12, 6, bellman-ford", "20, 1, incremental", "20, 3, bellman-ford"})
+    @Tag("proof")
     void aLiveFeedGivesThatAnswerToo(int currencies, int seed, String search) throws IOException {
         PriceTable table = new PriceTable(currencies, seed);
         Files.writeString(directory.resolve("prices.csv"), table.csv());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class PublishedExercisesTest {
         berkeley                    | --clock 3:00,3:25,2:50            | --latency 100ms   | --clock 3:00,3:25,2:50 --latency 100ms
         berkeley                    | --clock 3:00,3:25,2:50            | --latency 100ms --clock kmc=3:31 | --clock 3:00,3:31,2:50 --latency 100ms
         """)
+    @Tag("proof")
     void keepTheirInputsWhenASavedRunIsChanged(String lab, String saved, String change, String atOnce) {
         dsim("run " + lab + " " + saved + " --out saved");
 
@@ -62,6 +64,7 @@ class PublishedExercisesTest {
         --clock kmc=4:00                   | --latency 100ms --set nodes.kmc.clock.offset=12659.8s
         --clock kmc=4:00                   | --latency 100ms --set nodes.kmc.clock={"offset":"12659.8s"}
         """)
+    @Tag("proof")
     void keepTheLatestClocksWhenASavedRunIsChangedTwice(String first, String second) {
         dsim("run berkeley --clock 3:00,3:25,2:50 --out saved");
         dsim("run saved " + first + " --out changed");

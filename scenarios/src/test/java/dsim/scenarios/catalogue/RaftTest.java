@@ -10,6 +10,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.testkit.SeededTest;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Raft's leader, and its answers to clients.
@@ -45,6 +46,7 @@ class RaftTest {
     }
 
     @SeededTest(seeds = 100)
+    @Tag("proof")
     void answersAreLinearizableUnderAllFaults(Seed seed) {
         Scenario scenario = Scenario.parse("""
                 stop: {at: 5s}

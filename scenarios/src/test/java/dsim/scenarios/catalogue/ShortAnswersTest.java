@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class ShortAnswersTest {
         run bitcoin --tx 1             | no transaction 1
         run bitcoin --output 5         | no output 5
         """)
+    @Tag("proof")
     void stateAResultOnce(String command, String result) {
         String answer = brief(command);
 
@@ -50,6 +52,7 @@ class ShortAnswersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ring --nodes 6", "bully-coordinator-collapses --nodes 6", "berkeley --latency 20ms"})
+    @Tag("proof")
     void leaveThePinnedNumbersOfALabToTheDetails(String change) {
         for (String command : List.of("run " + change + " --out saved", "replay saved", "run saved --loss 0%")) {
             String answer = brief(command);

@@ -15,6 +15,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,10 +70,6 @@ class WhatIfTest {
                 changes(lab).stream().map(change -> Arguments.of(Named.of(lab.scenario, lab), change)));
     }
 
-    static Stream<Arguments> smallLabs() {
-        return grid(LABS.stream().filter(lab -> lab.seeds > 2));
-    }
-
     private static List<String> changes(Lab lab) {
         Scenario written = read(lab.scenario, Overrides.none());
         List<String> changes = new ArrayList<>(
@@ -110,16 +107,11 @@ class WhatIfTest {
     }
 
     @ParameterizedTest
-    @MethodSource("smallLabs")
-    void verdictAndAnswerAreAboutTheGoal(Lab lab, String change) {
-        compare(lab, change, 1);
-    }
-
-    @ParameterizedTest
     @MethodSource("allLabs")
     @Tag("proof")
     void verdictAndAnswerAreAboutTheGoalWithMoreSeeds(Lab lab, String change) {
-        assertAll(IntStream.rangeClosed(1, lab.seeds).mapToObj(seed -> () -> compare(lab, change, seed)));
+        assertAll(IntStream.rangeClosed(1, Sample.BEFORE_RELEASE.of(lab.seeds, 1))
+                .mapToObj(seed -> () -> compare(lab, change, seed)));
     }
 
     private void compare(Lab lab, String change, int seed) {

@@ -152,6 +152,7 @@ class AlgorithmJarIT {
     }
 
     @Test
+    @Tag("proof")
     void hasALiveCommand() throws IOException {
         String[] command = "--algorithms broadcast.jar live broadcast 3 --repeat-every 50ms".split(" ", -1);
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import tools.jackson.databind.ObjectMapper;
 @Tag("proof")
 class AlphaAgreementLawTest {
 
-    private static final int STUDENTS = 40;
+    private static final int STUDENTS = Sample.BEFORE_RELEASE.of(40, 10);
     private static final int SEEDS = 5;
     private static final int LINKS = 2;
     private static final long FIRST_SEED = 2001 + STUDENTS * SEEDS * Long.getLong("seed", 0);
@@ -107,8 +108,9 @@ class AlphaAgreementLawTest {
 
     /// The median of 1,000 other overlays stands for the true median.
     private void assertAgreement(String study, List<JsonNode> rows, String conclusion) {
-        double median =
-                row(study + " --bootstrap 0", 1, 1000).get("alphaMedian").asDouble();
+        double median = row(study + " --bootstrap 0", 1, Sample.BEFORE_RELEASE.of(1000))
+                .get("alphaMedian")
+                .asDouble();
         assertShare("interval", RIGHT_INTERVALS_MIN, rows, row -> contains(row, "alphaMedian", median));
         assertShare(
                 "conclusion",

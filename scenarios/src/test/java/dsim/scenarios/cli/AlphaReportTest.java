@@ -70,6 +70,7 @@ class AlphaReportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1..5", "6..11", "12..18"})
+    @Tag("proof")
     void listsTheComputedIntervalsOfEachRuleAndSize(String seeds) {
         String text = measure("--rules uniform,preferential --sizes 10,21,1001 --bootstrap 0 --seeds " + seeds);
 

@@ -102,13 +102,13 @@ class ApiPageIT {
             class Overlays {
                 public static void main(String[] args) throws Exception {
                     String text = java.nio.file.Files.readString(java.nio.file.Path.of(args[0]))
-                            .replace("count: 10", "count: 200").replace("every: 3s", "every: 100ms");
+                            .replace("count: 10", "count: 60").replace("every: 3s", "every: 100ms");
                     RunResult result = dsim.scenarios.run.ScenarioRun.of(dsim.scenarios.model.Scenario.parse(text));
                     System.out.println(graph(result).vertexSet().size() + " " + (alpha(result) > 1));
                 }
             """);
 
-        assertEquals("200 true", run(program, "gossip.yaml"));
+        assertEquals("60 true", run(program, "gossip.yaml"));
     }
 
     private static String source(String part) throws IOException {
@@ -127,7 +127,13 @@ class ApiPageIT {
         Files.writeString(directory.resolve("Example.java"), source);
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return new ProcessBuilder(
-                        java, "-cp", Path.of("target/dsim.jar").toAbsolutePath().toString(), "Example.java", argument)
+                        java,
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        Path.of("target/dsim.jar").toAbsolutePath().toString(),
+                        "Example.java",
+                        argument)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -293,6 +294,7 @@ class BoxFiguresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"arbitrage", "chord", "gossip"})
+    @Tag("proof")
     void namesTheFailedCheckInEachFigureOfAPage(String lab) throws IOException {
         Shell.in(directory)
                 .run("run", lab, "--set", "expect=[{at: end, metric: messages.sent, max: 0}]", "--html", "page.html")

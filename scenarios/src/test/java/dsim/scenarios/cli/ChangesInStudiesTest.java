@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class ChangesInStudiesTest {
         export --format shiviz | ring-leader-crash | --nodes 4 --partition p1@2s+1s --loss 1% --probe-every 2s
         export --format shiviz --nodes p1,p2 | ring-leader-crash | --nodes p=3 --crash p1@1s
         """)
+    @Tag("proof")
     void givesTheResultOfTheChangedRun(String command, String scenario, String changes) {
         dsim("run " + scenario + " " + changes + " --out saved");
 

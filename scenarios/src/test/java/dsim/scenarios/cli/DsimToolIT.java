@@ -29,6 +29,7 @@ import java.util.function.IntFunction;
 import java.util.spi.ToolProvider;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class DsimToolIT {
     private Path directory;
 
     @Test
+    @Tag("proof")
     void servesUntilItsThreadIsInterruptedAndThenCompletesItsFiles() {
         String recording = directory.resolve("server.rec").toString();
         try (Running server = new Running((out, err) -> dsim.run(

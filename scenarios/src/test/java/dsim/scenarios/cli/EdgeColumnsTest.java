@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class EdgeColumnsTest {
                 "'' | T U V | 2,3",
                 "'' | N,U,V,W | 2,3",
             })
+    @Tag("proof")
     void findsTheColumnsOfTheNodes(String header, String layout, String ends) throws IOException {
         double alpha = fit(measure("", "U V")).get("alpha").asDouble();
 
@@ -84,6 +86,7 @@ class EdgeColumnsTest {
                 "id1,id2,user1_name,user2_name | U,V,pU,pV",
                 "Id,Source,Target,Weight | N,U,V,W",
             })
+    @Tag("proof")
     void readsEndsThatHaveNoRival(String header, String layout) throws IOException {
         assertEquals(
                 fit(measure("", "U V")).get("alpha"),
@@ -118,6 +121,7 @@ class EdgeColumnsTest {
                 "'' | U V | ' W T' | false",
                 "actor,film,start,end | aU,pV | ,T,T | false",
             })
+    @Tag("proof")
     void readsTreesAndBipartiteAndWeightedGraphs(String header, String ends, String attributes, boolean warns)
             throws IOException {
         Shell.Said said = measure(header, ends + attributes);

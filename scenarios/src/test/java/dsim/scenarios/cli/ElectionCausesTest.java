@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ class ElectionCausesTest {
 
     /// TCP delivers some messages from the time of the partition only after the nodes have agreed again.
     @Test
+    @Tag("proof")
     void knowsTheCauseOfEachElectionAfterAPartition() {
         for (int seed = 1; seed <= 70; seed++) {
             String arguments = "gcd-birthday-election --seed " + seed + " --partition student" + (1 + seed % 3)

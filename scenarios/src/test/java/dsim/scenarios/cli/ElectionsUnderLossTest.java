@@ -9,6 +9,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.MoreCollectors;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ class ElectionsUnderLossTest {
     @ParameterizedTest
     @CsvSource({"highest, Bully, 2", "highest, Chang–Roberts, 5", "lowest, Chang–Roberts, 7"})
     void agreesOnlyIfEachNeededMessageArrives(String starter, String algorithm, int needed) {
-        int runs = 800;
+        int runs = Sample.BEFORE_RELEASE.of(800);
         double expected = Math.pow(0.8, needed);
 
         JsonNode report = json("--loss 20% --sizes 3 --seeds 1.." + runs + " --starter " + starter);
@@ -139,6 +140,7 @@ class ElectionsUnderLossTest {
         ring+probes   | nodes.p.run=ring
         Chang–Roberts | nodes.p={run: chang-roberts, count: 8, params: {elect-on-start: false}};faults=[];expect=[]
         """)
+    @Tag("proof")
     void equalsASweepOfTheShippedScenario(String algorithm, String values) {
         List<String> sweep = new ArrayList<>(List.of("sweep", "election-under-loss", "--seeds", "1..12", "--json"));
         Splitter.on(';').split(values).forEach(value -> sweep.addAll(List.of("--set", value)));
@@ -283,6 +285,7 @@ class ElectionsUnderLossTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"0%,5%,20% --sizes 2", "0.5%,5%,12.5% --sizes 12", "5%,20% --sizes 4", "0%,50%,100% --sizes 3"})
+    @Tag("proof")
     void fitsOneScreen(String options) {
         String text = Shell.in(directory)
                 .run(("measure elections --brief --seeds 1..10 --loss " + options).split(" ", -1))

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,7 @@ class FitNamesTest {
         "top-half, 14, overlay.alpha.quoted, 'sweep s.yaml --seeds 1..1 --nodes 13,14', usual",
         "preferential, 60, overlay.alpha, 'sweep s.yaml --seeds 1..1 --nodes 59,60', discrete"
     })
+    @Tag("proof")
     void anAnswerNamesTheFitOfItsAlpha(String rule, int peers, String metric, String command, String fit)
             throws IOException {
         Files.writeString(directory.resolve("s.yaml"), """

@@ -169,6 +169,7 @@ class LabExperimentsTest {
 
     @ParameterizedTest
     @MethodSource("labs")
+    @Tag("proof")
     void areShownWhereAUserLooksForHelp(Lab lab) {
         Shell shell = Shell.in(directory);
         String[] commands = lab.experiments().stream()

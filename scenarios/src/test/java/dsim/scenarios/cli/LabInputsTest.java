@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class LabInputsTest {
         berkeley | --clock mit=1s --clock=kmc=-2s | --set nodes.mit.clock.offset=1s --set nodes.kmc.clock.offset=-2s
         bully --nodes 2 | --identity 9,1234567 --identity 4,4100200 | --set nodes.student.identity=[{"days":9,"su-id":1234567},{"days":4,"su-id":4100200}]
         """)
+    @Tag("proof")
     void equalTheirLongFormsAlsoOnASavedRun(String lab, String input, String longForm) {
         String expected = digest(lab + " " + longForm);
 
@@ -165,6 +167,7 @@ class LabInputsTest {
 
     @ParameterizedTest
     @MethodSource("labs")
+    @Tag("proof")
     void fillTheFirstScreenOfTheHelpWithValidExamples(Lab lab) throws IOException {
         Files.writeString(directory.resolve("prices.csv"), "0,EUR,USD,1.10\n");
         String help = dsim("run " + lab.name() + " --help --brief").out();
@@ -181,6 +184,7 @@ class LabInputsTest {
 
     @ParameterizedTest
     @MethodSource("labs")
+    @Tag("proof")
     void areFollowedOnlyByParametersThatTheLabAccepts(Lab lab) {
         String help = dsim("run " + lab.name() + " --help").out();
         List<String> options = Pattern.compile("--[a-z-]+")

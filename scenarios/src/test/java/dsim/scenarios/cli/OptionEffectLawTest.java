@@ -126,7 +126,8 @@ class OptionEffectLawTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"shortOptions", "sample"})
+    @MethodSource("all")
+    @Tag("proof")
     void takesEffectInARunASweepAndASavedRun(Use use) {
         JsonNode unchanged = json("run " + use.base() + " --seed 1 --out saved");
         JsonNode changed = json("run " + use.base() + " --seed 1 " + use.words());
@@ -166,13 +167,6 @@ class OptionEffectLawTest {
             }
         }
         dsim("replay run.rec --brief").assertSays(0, "Changed: ", use.words());
-    }
-
-    @Tag("proof")
-    @ParameterizedTest
-    @MethodSource("all")
-    void everyInputTakesEffectInSimulations(Use use) {
-        takesEffectInARunASweepAndASavedRun(use);
     }
 
     @Tag("proof")

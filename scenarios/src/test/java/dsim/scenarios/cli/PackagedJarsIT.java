@@ -47,6 +47,7 @@ class PackagedJarsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"dsim.jar", "dsim-library.jar"})
+    @Tag("proof")
     void containEveryClassThatDsimCalls(String name) throws IOException {
         try (ZipFile jar = new ZipFile("target/" + name)) {
             Set<String> called = new TreeSet<>();
@@ -116,6 +117,7 @@ class PackagedJarsIT {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
+    @Tag("proof")
     void loadTheirClassesFromTheArchiveOfTheLauncher() throws IOException, InterruptedException {
         assumeTrue(Files.exists(Path.of("target/dsim.classlist")), "the build has left out the list of classes");
         assumeTrue(System.getProperty("java.vm.name").contains("Server VM"), "only HotSpot has such archives");

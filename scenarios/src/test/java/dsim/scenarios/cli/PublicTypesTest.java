@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ class PublicTypesTest {
     }
 
     @Test
+    @Tag("proof")
     void areEnoughForUppercase() {
         JavaClasses folder = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -10,6 +10,7 @@ import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.storage.StoredRecord;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -45,6 +46,9 @@ class RecordsAfterUpgradeTest {
             return files.filter(file -> file.endsWith("run.json"))
                     .map(file -> RELEASES.relativize(file.getParent()))
                     .filter(record -> record.getName(0).toString().matches("0\\.(9|[1-9][0-9])\\..*"))
+                    .filter(record -> !Sample.BEFORE_RELEASE.isTaken()
+                            || StoredReleases.isRecent(record)
+                            || CORRECTED.containsKey(record))
                     .sorted()
                     .toList();
         }

@@ -15,6 +15,7 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.show.diagram.SpaceTimeRecorder;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import dsim.trace.TraceEvent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,8 +63,12 @@ class SavedRunLawsTest {
         }
     }
 
+    static List<String> sampleOfSmallScenarios() {
+        return Sample.BEFORE_RELEASE.every(3, smallScenarios());
+    }
+
     @ParameterizedTest
-    @MethodSource("smallScenarios")
+    @MethodSource("sampleOfSmallScenarios")
     void holdFor(String scenario) {
         String whole = "run " + scenario + " --seed 11 --latency 3ms..9ms";
         JsonNode saved = json(whole + " --out saved");

@@ -58,6 +58,7 @@ class SavedRunTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--crash leader@12s", "--nodes 4", "--probe-every 2s", "--until 6s"})
+    @Tag("proof")
     void aChangeGivesTheRunOfTheWholeCommand(String change) throws IOException {
         dsim(RUN + " --out saved");
         String before = Files.readString(directory.resolve("saved/run.json"));
@@ -80,6 +81,7 @@ class SavedRunTest {
         "gcd-birthday-election, --set stop.starts-by=10s, --crash student2@40s",
         "gcd-birthday-election, --crash student2@25s, --partition student1@20s",
     })
+    @Tag("proof")
     void aFurtherFaultGivesTheRunOfTheWholeCommand(String scenario, String first, String further) {
         dsim("run " + scenario + " " + first + " --out saved");
 

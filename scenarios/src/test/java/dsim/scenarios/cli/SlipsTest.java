@@ -9,6 +9,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,7 @@ class SlipsTest {
         "measure alpha --rules uniform --sizes 10",
         "measure elections --sizes 3 --loss 1%"
     })
+    @Tag("proof")
     void takesABareNumberAsTheNumberOfSeeds(String command) throws IOException {
         Files.writeString(directory.resolve("lab.yaml"), SCENARIO + "expect: [{finally: leader-agreed}]");
 

@@ -519,6 +519,7 @@ class StoredFilesTest {
                 TWENTY_FOURTH,
                 TWENTY_FIFTH
             })
+    @Tag("proof")
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
@@ -723,6 +724,7 @@ class StoredFilesTest {
 
     @ParameterizedTest
     @MethodSource("editors")
+    @Tag("proof")
     void surviveGitAndEditors(UnaryOperator<String> editor) throws IOException {
         for (String file :
                 List.of("now/run.json", "now/events.jsonl", SECOND + "/three/run.json", SECOND + "/pair.rec")) {

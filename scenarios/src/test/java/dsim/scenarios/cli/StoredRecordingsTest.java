@@ -53,7 +53,7 @@ class StoredRecordingsTest {
         assertIdenticalReplay(recording);
     }
 
-    @Tag("proof")
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("older")
     void ofOlderReleasesReplayAsIdentical(Path recording) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,7 @@ class SvgOptionTest {
         "bitcoin-lab, From the changed payee to the checks of the block",
         "bitcoin-fetch-lossy, Messages over time"
     })
+    @Tag("proof")
     void choosesTheSameMainFigureForARunAndItsReplay(String scenario, String title) throws Exception {
         dsim("run " + scenario + " --json --out saved --svg run.svg").assertSays(ExitCode.OK);
         dsim("replay saved --html page.html --svg replay.svg").assertSays(ExitCode.OK);
@@ -135,6 +137,7 @@ class SvgOptionTest {
             runs-that-reach-agreement-with-8-live-nodes messages-until-the-first-agreement-with-8-live-nodes
         distribution --sizes 2,4 --runs 1; time-until-all-n-nodes-have-the-file
         """)
+    @Tag("proof")
     void keepsTheNamesOfTheShippedStudiesFigures(String study, String names) throws IOException {
         Files.write(
                 directory.resolve("values.txt"),
@@ -168,6 +171,7 @@ class SvgOptionTest {
 
     /// `-Dgolden.renew=true` updates the picture.
     @Test
+    @Tag("proof")
     void writesThePictureOfTheReadme() throws Exception {
         String command = "measure alpha --sizes 4,21,10000 --brief --svg alpha.svg";
         Path picture = Path.of("../reports/docs/alpha.svg");

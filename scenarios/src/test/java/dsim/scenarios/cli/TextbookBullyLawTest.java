@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Joiner;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,7 +37,7 @@ class TextbookBullyLawTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @ValueSource(ints = {4, 5, 6, 7, 8, 9, 10})
+    @MethodSource("largerSizes")
     void holdsForMoreProcesses(int n) {
         assertLaw(n);
     }
@@ -88,9 +89,18 @@ class TextbookBullyLawTest {
         assertThat(run.get("answer").toString()).as(options).contains("p" + starter + " starts");
     }
 
+    static List<Integer> largerSizes() {
+        return Sample.BEFORE_RELEASE.every(4, List.of(4, 5, 6, 7, 8, 9, 10));
+    }
+
+    /// The first four sizes meet every time of a crash.
+    static IntStream sizes() {
+        return IntStream.rangeClosed(3, Sample.BEFORE_RELEASE.of(10, 6));
+    }
+
     @Tag("proof")
     @ParameterizedTest
-    @ValueSource(ints = {3, 4, 5, 6, 7, 8, 9, 10})
+    @MethodSource("sizes")
     void takesEveryCrashBeforeTheElection(int n) {
         // Each size takes a crash for good, and one of the outages.
         List<String> forGood = List.of("500ms", "1s", "1999ms");

@@ -201,7 +201,7 @@ class ScenarioFuzzTest {
     }
 
     /** What takes time that grows faster than the file would take hours here. */
-    @Tag("proof")
+    @Tag("release")
     @Test
     void readsAMebibyteInSeconds() {
         int size = 1_000_000;

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -73,6 +74,7 @@ class ScenarioSchemaTest {
 
     @ParameterizedTest
     @MethodSource("shipped")
+    @Tag("proof")
     void acceptsBuiltInScenarios(String scenario) throws IOException {
         String yaml = new String(
                 AlgorithmRegistry.ofClassPath().scenarios().read(scenario + ".yaml"), StandardCharsets.UTF_8);

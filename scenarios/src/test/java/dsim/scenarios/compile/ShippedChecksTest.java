@@ -17,6 +17,7 @@ import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,7 @@ class ShippedChecksTest {
 
     @ParameterizedTest
     @MethodSource("shipped")
+    @Tag("proof")
     void doesNotPassIfAllMessagesAreLost(String name) {
         Stream<String> smaller = SmallerInputs.fewerNodes(read(name).orThrow(), NODES_MAX).stream();
         Scenario deaf = read(

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,6 +116,7 @@ class RecordSearchTest {
     }
 
     @Test
+    @Tag("proof")
     void leavesOutThePagesOfHuntAndExploreWhateverTheirNames() throws Exception {
         handIn(1, "--out", "in/ada/dsim-runs/first");
         handIn(2, "--out", "in/bob/dsim-runs/first");

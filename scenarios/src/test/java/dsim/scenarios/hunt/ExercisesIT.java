@@ -61,6 +61,7 @@ class ExercisesIT {
     }
 
     @Test
+    @Tag("release")
     void findsTheBugOfTheElectionWithTheDefaultSeedsAndVariations() {
         PythonLab.assumePython();
         PythonLab lab = new PythonLab(directory);

@@ -115,6 +115,7 @@ class GeneratedPlansTest {
     }
 
     @Test
+    @Tag("proof")
     void duplicatesTurnNoFailureIntoAPass() throws IOException {
         for (Plan plan : failingPlans()) {
             assertFails(plan.withRestart() + plan.storm("duplicate"), "sweep");

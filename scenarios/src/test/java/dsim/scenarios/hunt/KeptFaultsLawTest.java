@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,7 @@ class KeptFaultsLawTest {
                 "ring-leader-crash --loss 10%",
                 "bully-bug-old-leader --seeds 18..18 --no-shrink"
             })
+    @Tag("proof")
     void holdsFor(String arguments) throws IOException {
         String answer = hunt(arguments);
 

@@ -14,6 +14,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.schema.ValueTypes;
+import dsim.testkit.Sample;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,6 +29,7 @@ class PlantedBugsTest {
     private static final int SEEDS = 30;
 
     @Test
+    @Tag("release")
     void aStormFindsMostBugs() {
         Multiset<Bug> byStorm = found("{storm: true}");
         Multiset<Bug> without = found("{}");
@@ -42,7 +44,9 @@ class PlantedBugsTest {
     void aStormNeverFailsTheCorrectRaft() {
         assertEquals(
                 List.of(),
-                failing(scenario(Bug.NONE, "{storm: true}"), 1, 3000).boxed().toList());
+                failing(scenario(Bug.NONE, "{storm: true}"), 1, Sample.BEFORE_RELEASE.of(3000))
+                        .boxed()
+                        .toList());
     }
 
     /// Contains each bug once for each trial that finds it.

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.Collections2;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ class ClassElectionsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("proof")
     void agreeAfterAnyRestartEvenBesideAnOldProcess(Lab lab) {
         for (List<Integer> sequence : Collections2.permutations(NODES)) {
             for (int restarted : NODES) {

@@ -19,6 +19,7 @@ import dsim.scenarios.run.ScenarioRun;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,6 +121,7 @@ class LabAdviceTest {
 
     @ParameterizedTest
     @CsvSource({"f22, crash", "f22, pause", "f24, crash", "f24, pause", "f25, crash"})
+    @Tag("proof")
     void neverWarnsOfTheOrderIfAMemberGoesAndReturns(String dialect, String fault) {
         for (int seed = 1; seed <= 12; seed++) {
             Scenario scenario = Scenario.parse("""

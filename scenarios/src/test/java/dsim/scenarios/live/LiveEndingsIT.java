@@ -41,11 +41,13 @@ class LiveEndingsIT {
     private Path directory;
 
     @Test
+    @Tag("proof")
     void ctrlCLeavesTheFinalChecksUntested() throws IOException, InterruptedException {
         assertInconclusiveAfterCtrlC(LATE_ELECTION, List.of(true, true));
     }
 
     @Test
+    @Tag("proof")
     void ctrlCDoesNotBlameAFaultThatWasPlannedForLater() throws IOException, InterruptedException {
         assertInconclusiveAfterCtrlC(LATE_CRASH, List.of());
     }

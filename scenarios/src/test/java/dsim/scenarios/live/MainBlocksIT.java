@@ -67,6 +67,7 @@ class MainBlocksIT {
     }
 
     @Test
+    @Tag("proof")
     void isServedRegtestInTheirPlace() throws IOException, InterruptedException {
         try (Program node = dsim("", "serve", "bitcoin", "--port", "0")) {
             String address = "127.0.0.1:" + node.port();

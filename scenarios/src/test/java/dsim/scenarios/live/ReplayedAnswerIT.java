@@ -78,6 +78,7 @@ class ReplayedAnswerIT {
     live chord --bits 3             | chord-put @ a red; chord-get @ a; chord-remove @ a; chord-get @ a
     serve uppercase --transport tcp | bitcoin @ --network regtest --height 3 --for 300ms
     """)
+    @Tag("proof")
     void forClientsAndTheirServers(String server, String clients) throws IOException {
         try (Running running = start(server + " --port 0", "server.rec")) {
             for (String client :
@@ -97,6 +98,7 @@ class ReplayedAnswerIT {
     serve member       | berkeley-node @                                           | start
     live gossip-seed   | gossip-peer --seeds seeds.txt --dialect degrees --count 2 | receives
     """)
+    @Tag("proof")
     void forPeersAndTheirServers(String server, String peer, String lastStep) throws IOException {
         try (Running first = start(server + " --port 0", "server.rec")) {
             String address = "127.0.0.1:" + first.port();
@@ -186,6 +188,7 @@ class ReplayedAnswerIT {
                 "gossip-seed",
                 "torrent-fetch"
             })
+    @Tag("proof")
     void evenIfTheRecordingLacksItsEnd(String command) throws IOException {
         List<String> lines = Files.readAllLines(
                 Path.of("src/test/resources/releases/0.12.0/recordings", "live-" + command + ".rec"));

@@ -128,6 +128,7 @@ class ServeGcdIT {
     }
 
     @Test
+    @Tag("proof")
     void answersLikeThePublishedGcd() throws Exception {
         Process process = gcd();
         try (BufferedReader err = process.errorReader(StandardCharsets.UTF_8);

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class NodeFileIT {
     }
 
     @Test
+    @Tag("proof")
     void compilesAFileOnceForEachEdit() throws IOException, InterruptedException {
         Path cache = folder.path().resolve("cache");
 
@@ -52,6 +54,7 @@ class NodeFileIT {
     }
 
     @Test
+    @Tag("proof")
     void runsAFileAlthoughTheCacheCannotBeWritten() throws IOException, InterruptedException {
         assertTrue(compiles(folder.write("no folder", "")));
     }
@@ -59,6 +62,7 @@ class NodeFileIT {
     /// The simulated failure comes so late that its trail needs a second pass. A live run is rehearsed.
     @ParameterizedTest
     @ValueSource(strings = {"run Talker.java --nodes 1 --latency 1ms", "live run Talker.java --nodes 1"})
+    @Tag("proof")
     void printsOnceInARunThatIsRepeated(String command) throws IOException, InterruptedException {
         folder.write("Talker.java", Folder.IMPORTS + """
                 record Message() {}

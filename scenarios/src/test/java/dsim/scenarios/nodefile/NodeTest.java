@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,7 @@ class NodeTest {
             finally: all-decided       | if (!isFirst()) decide(7);               | 1
             finally: all-decided       | if (id() < 0) decide(7);                 | 1
             """)
+    @Tag("proof")
     void offersReadyMadeChecks(String check, String start, int exitCode) throws IOException {
         write(PING, "public void onStart() { " + start + " }" + IGNORES_MESSAGES);
 
@@ -287,6 +289,7 @@ class NodeTest {
 
     /// The loop sends so much that it would push all earlier steps out of the trail, if the second pass repeated it.
     @Test
+    @Tag("proof")
     void showsTheStepsBeforeALateHandlerThatDoesNotEnd() throws IOException {
         write("record Message(int hops) {}", """
                 public void onStart() { send(self(), new Message(0)); }
@@ -518,6 +521,7 @@ class NodeTest {
                 "public void onStart() { do { try { id(); } catch (Throwable e) {} } while (true); }",
                 "public void onStart() { java.util.stream.IntStream.iterate(0, i -> i).sum(); }",
             })
+    @Tag("proof")
     void failsAtTheLineThatThrowsOrNeverEnds(String member) throws IOException {
         write(PING, member + IGNORES_MESSAGES);
 
@@ -533,6 +537,7 @@ class NodeTest {
     }
 
     @Test
+    @Tag("proof")
     void isNotBlamedForTheLoopOfAnEarlierRun() throws IOException {
         write(PING, "public void onStart() { while (id() > 0) {} }" + IGNORES_MESSAGES);
         run(1);
@@ -542,6 +547,7 @@ class NodeTest {
     }
 
     @Test
+    @Tag("proof")
     void mayComputeForLongInEachHandler() throws IOException {
         write(
                 PING,
@@ -684,6 +690,7 @@ class NodeTest {
     }
 
     @Test
+    @Tag("proof")
     void showsItsFieldsInTheTrailOfALongRun() throws IOException {
         write(PING, """
                 int seen;

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class SavedCodeTest {
     }
 
     @Test
+    @Tag("proof")
     void runsNoCodeWithoutConsent() throws IOException {
         Path mark = folder.path().resolve("mark");
         folder.write("Marking.java", marking(mark));

@@ -71,6 +71,7 @@ class SilentPeersIT {
             time.sleep(4.975); peer.send(b"x") | for: 2s, power-loss: s     | ConnectionResetError at 8 s
             peer.sendall(bytes(9_000_000))     | for: 2s, power-loss: s     | ConnectionResetError at 8 s
             """)
+    @Tag("proof")
     void theConnectionEnds(String action, String fault, String end) throws IOException {
         writeClient(action);
 

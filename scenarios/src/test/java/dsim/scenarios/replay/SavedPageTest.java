@@ -11,9 +11,11 @@ import dsim.algorithms.lab.Lab;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.testkit.Commands;
+import dsim.scenarios.testkit.LabScenarios;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import dsim.scenarios.yaml.ResourceLoader;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,13 +81,18 @@ class SavedPageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ring", "berkeley --clock 3:00,3:25,2:50", "ring --ids 5,9,3 --until 3s"})
+    @Tag("proof")
     void givesTheRunsOfItsFolder(String exercise) {
         assertLaw(exercise, "saved");
     }
 
+    static List<String> sampleOfLabs() {
+        return Sample.BEFORE_RELEASE.every(3, LabScenarios.all());
+    }
+
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
+    @MethodSource("sampleOfLabs")
     void givesTheRunsOfItsFolderInEachLab(String scenario) throws IOException {
         Lab lab = Labs.withScenario(scenario).orElseThrow();
         write("prices.csv", "0,USD,EUR,0.9\n0,EUR,GBP,0.9\n0,GBP,USD,1.3\n");
@@ -166,6 +173,7 @@ class SavedPageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"replay pipe", "run pipe", "replay pipe --against ring"})
+    @Tag("proof")
     void isReadFromAPipe(String command) throws IOException {
         dsim().json("run ring --html page.html");
         write("page.html", read("page.html") + " ".repeat(ResourceLoader.MOST_BYTES)); // larger than any scenario

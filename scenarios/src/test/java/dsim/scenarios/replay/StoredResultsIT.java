@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -21,6 +22,7 @@ import tools.jackson.databind.ObjectMapper;
 
 /// The replay of a record with programs shows the stored results, and says whether it has verified them. Release 0.23.0
 /// wrote the record on JDK 17, and its program prints the version of the JDK.
+@Tag("proof")
 class StoredResultsIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -130,6 +130,7 @@ class FairChangeLawsTest {
         "gcd-birthday-election --nodes 14, --nodes 3",
         "bully-leader-crash, --set stop.max-events=100"
     })
+    @Tag("proof")
     void theUnchangedSideLastsAsLongAsTheSavedRun(String hard, String easier) {
         assertNotCut(hard, easier);
     }
@@ -170,6 +171,7 @@ class FairChangeLawsTest {
         "cristian-bug-late-answer, --crash c1@20s, --set stop.at=40s",
         "cristian-bug-late-answer, --loss 1%, --until 50s"
     })
+    @Tag("proof")
     void theListedChangesGiveTheSameRun(String scenario, String first, String second) {
         dsim().json("run " + scenario + " " + first + " --out saved");
 
@@ -254,6 +256,7 @@ class FairChangeLawsTest {
         "bully-leader-crash, --duplicate 30%, --set network.duplicate=30%",
         "bully-leader-crash, --join p3@2s, --set nodes.p3.start=2s"
     })
+    @Tag("proof")
     void anOfferedCommandDoesWhatWasAsked(String scenario, String typed, String meant) {
         String saved = dsim().digest("run " + scenario + " --out saved");
         JsonNode changed = dsim().json("run " + scenario + " " + meant);

@@ -156,6 +156,7 @@ class WhatIfExamplesTest {
         "cristian-bug-late-answer --crash c1@20s+1s, --set chaos.storm=true",
         "cristian-bug-late-answer --crash c1@20s+1s, --set chaos.from=2s"
     })
+    @Tag("proof")
     void aSavedFaultStillCountsAsAdded(String first, String second) {
         dsim().run("run " + first + " --out saved");
 
@@ -216,6 +217,7 @@ class WhatIfExamplesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--nodes 4", "--loss 30%", "--latency 1s", "--crash p3@5s+10s", "--partition p1@30s+5s"})
+    @Tag("proof")
     void diffOfOneRunComparesWhatRunCompares(String change) {
         dsim().run("run bully-leader-crash --out saved");
         JsonNode run = dsim().json("run saved " + change);

@@ -81,6 +81,7 @@ class WhatIfLawsTest {
         "--nodes 4 --loss 5%, --latency 100ms",
         "--set network={}, --set network.preset=wan",
     })
+    @Tag("proof")
     void twoStepsEqualOneStepWhateverBecomesOfTheFile(String first, String second) throws IOException {
         Path file = Files.writeString(directory.resolve("vote.yaml"), VOTE);
         JsonNode whole = dsim().json("run vote.yaml " + first + " " + second);
@@ -200,6 +201,7 @@ class WhatIfLawsTest {
                 "--loss 9% --set stop.at=100s",
                 "--latency 1s"
             })
+    @Tag("proof")
     void bothComparedRunsHaveTheSameEnd(String change) {
         dsim().run("run election-under-loss --set measure=[election.messages] --out saved");
 
@@ -231,6 +233,7 @@ class WhatIfLawsTest {
         "--seed 5 --crash p1@9s, --crash --seed",
         "--latency 9ms --answer-within 1s, --answer-within --latency"
     })
+    @Tag("proof")
     void anAnswerNamesTheOptionsWhoseEffectsItCannotSeparate(String change, String named) {
         dsim().run("run bully-leader-crash --seed 7 --out saved");
 

@@ -12,6 +12,7 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.testkit.SmallerInputs;
+import dsim.testkit.Sample;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,10 +22,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("proof")
 class AnySeedTest {
 
-    private static final int SEEDS = 200;
+    private static final int SEEDS = Sample.BEFORE_RELEASE.of(200);
 
     /** Large scenarios run with fewer seeds, so that each takes a second or two. */
-    private static final long EVENTS_MAX = 500_000;
+    private static final long EVENTS_MAX = Sample.BEFORE_RELEASE.of(500_000);
 
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
 

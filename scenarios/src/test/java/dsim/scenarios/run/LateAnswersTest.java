@@ -48,6 +48,7 @@ class LateAnswersTest {
         "cristian-lab --latency 6s --until 30s, nodes.phone.params.answer-within",
         "gossip-lab --latency 3s --until 15s, nodes.peer.params.answer-within"
     })
+    @Tag("proof")
     void namesATimeoutOnlyIfItIsShorterThanTheRoundTrip(String arguments, String path) {
         assertEquals(
                 path,

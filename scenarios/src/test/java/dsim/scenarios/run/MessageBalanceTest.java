@@ -12,8 +12,10 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.show.diagram.SpaceTimeRecorder;
+import dsim.testkit.Sample;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,9 +60,13 @@ class MessageBalanceTest {
                 .orElseThrow();
     }
 
+    static List<String> sampleOfScenarios() {
+        return Sample.BEFORE_RELEASE.every(3, scenarios());
+    }
+
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("scenarios")
+    @MethodSource("sampleOfScenarios")
     void holdsInShippedScenarios(String name) {
         Ledger ledger = new Ledger();
 
@@ -79,6 +85,7 @@ class MessageBalanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stream", "datagram"})
+    @Tag("proof")
     void leavesNothingInFlightWhenNoEventIsLeft(String transport) {
         Scenario scenario = Scenario.parse("""
                 stop: {when: quiescent}

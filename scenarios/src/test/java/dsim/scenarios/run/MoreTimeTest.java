@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ class MoreTimeTest {
             chord-join-and-query --set nodes.n.count=20                        | 60100ms..60200ms
             torrent-server-against-peers --set nodes.peer.count=2              | 50s..100s
             """)
+    @Tag("proof")
     void moreTimeIsAdvisedIfItHelps(String arguments, String limits) {
         JsonNode report = run(arguments + " --set stop.done-between=" + limits);
         JsonNode longer = run(arguments + " --set stop.done-between=100s..400s");

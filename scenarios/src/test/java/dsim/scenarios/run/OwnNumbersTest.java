@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class OwnNumbersTest {
         torrent-server-against-peers   | nodes.client.count=24 nodes.peer.count=3
         torrent-server-against-peers   | nodes.server.up.rate=1Mbit/s nodes.peer.count=4 nodes.peer.down.rate=300kbit/s
         """)
+    @Tag("proof")
     void aChangedLabPassesChecks(String scenario, String changes) {
         JsonNode report = run(scenario, changes);
 
@@ -69,6 +71,7 @@ class OwnNumbersTest {
     /// The server needs 20 × 429.5 s, which is more than the scenario's two hours. The user's own limit stays.
     @ParameterizedTest
     @CsvSource({"'', pass", "--set stop.done-between=300s..2h, fail"})
+    @Tag("proof")
     void theTimeLimitFollowsTheSizeOfTheFile(String limit, String verdict) {
         JsonNode report = report(("run torrent --size 512MiB --piece 512KiB --nodes peer=1"
                         + " --set nodes.peer.params.block=512KiB " + limit)
@@ -94,6 +97,7 @@ class OwnNumbersTest {
     /// Both runs are too long to keep their messages. Only a missed deadline is worth a repetition that finds them.
     @ParameterizedTest
     @CsvSource({"400s, false", "399s, true"})
+    @Tag("proof")
     void aRunThatOnlyLackedTimeHasAnEmptyStory(String deadline, boolean hasMessages) {
         JsonNode report = report("run torrent --size 128MiB --set stop.done-between=100s..400s"
                 + " --set expect=[{\"eventually\":\"peers-complete\",\"within\":\"" + deadline + "\"},"
@@ -114,6 +118,7 @@ class OwnNumbersTest {
         --size 1GiB                  | --size 4MiB --crash peer1@2s | 7202
         --size 1GiB --set stop.done-between=300s..8h | --size 4MiB | 28800
         """)
+    @Tag("proof")
     void aSavedRunGetsTheTimeLimitOfItsNewSize(String saved, String change, long seconds) {
         report("run torrent --nodes peer=2 --nodes client=1 --until 3s --out saved " + saved);
 

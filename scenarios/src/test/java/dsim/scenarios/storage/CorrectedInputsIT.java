@@ -8,6 +8,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class CorrectedInputsIT {
     }
 
     @Test
+    @Tag("proof")
     void namesTheCorrectionIfARuleHasMissedAPaddedWord() {
         PythonLab.assumePython();
 
@@ -80,6 +82,7 @@ class CorrectedInputsIT {
     /// The three markets are quoted together only in the first second, and then gain 0.9 × 1.25 / 1.1.
     @ParameterizedTest
     @ValueSource(strings = {"rates.csv", "\"%s\""})
+    @Tag("proof")
     void sortsTheTableOfANewRun(String script) throws IOException {
         String rows = """
             1705699200,EUR,USD,1.1

@@ -7,6 +7,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +43,7 @@ class CorrectedVerdictsIT {
     }
 
     @Test
+    @Tag("proof")
     void passesALeaderThatIsNamedByItsMachine() {
         PythonLab.assumePython();
 
@@ -53,6 +55,7 @@ class CorrectedVerdictsIT {
     /// In the first record a rule has missed the messages, and in the second a crash has missed the leader.
     @ParameterizedTest
     @ValueSource(strings = {"zero-ended-rule", "machine-crashes"})
+    @Tag("proof")
     void namesTheCorrectionOfARecordThatDiverges(String file) {
         PythonLab.assumePython();
 

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +111,7 @@ class JournalTest {
     }
 
     @Test
+    @Tag("proof")
     void keepsAllCompleteRunsWhereverItIsTorn() throws Exception {
         store(1, 2);
         String whole = Files.readString(file());

@@ -66,6 +66,7 @@ class ReleasedScenariosTest {
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("small")
+    @Tag("proof")
     void smallOnesChangeOnlyByADeclaredCorrection(Map<?, ?> stored) throws IOException, BrokenRecordException {
         assertChangesAreDeclared(stored);
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class SweepSeedsTest {
         seeds: 0x10                | 16    | 16
         vary: {network.loss: [0%]} | 1..30 | 7
         """)
+    @Tag("proof")
     void runsTheSeedsThatItMeans(String section, String today, String stored, @TempDir Path directory)
             throws IOException {
         String scenario = "seed: 7\nstop: {at: 1s}\nnodes: {p: {run: bully, count: 2}}\nsweep: {" + section + "}\n";

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +37,7 @@ class ElectionMessagesOrderTest {
         "3, HERE, 3",
         "5, HERE, 3"
     })
+    @Tag("proof")
     void countsEachAnswer(int n, String answer, int heartbeats) {
         for (int seed = 0; seed < SEEDS; seed++) {
             assertEquals(OptionalDouble.of(n * n - 1), cost(n, answer, "VICTORY", heartbeats, seed), "seed " + seed);
@@ -44,6 +46,7 @@ class ElectionMessagesOrderTest {
 
     @ParameterizedTest
     @CsvSource({"3, HERE", "5, HERE", "3, OK", "5, OK"})
+    @Tag("proof")
     void givesNoPartOfTheCostIfTheAnnouncementIsUnknown(int n, String answer) {
         for (int seed = 0; seed < SEEDS; seed++) {
             assertEquals(OptionalDouble.empty(), cost(n, answer, "CHIEF", 0, seed), "seed " + seed);

@@ -37,9 +37,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs of the compiled simulator in browsers. Skipped where a browser is missing, or the compiled simulator. */
 @Tag("proof")
@@ -164,9 +163,18 @@ class BrowserIT {
         return draft.text();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"chromium chromium-browser google-chrome chrome", Firefox.NAMES})
-    void computesTheSameDigestsAsTheJvm(String names, @TempDir Path profile) throws Exception {
+    @Test
+    void computesTheSameDigestsAsTheJvmInChromium(@TempDir Path profile) throws Exception {
+        assertSameDigests("chromium chromium-browser google-chrome chrome", profile);
+    }
+
+    @Test
+    @Tag("release")
+    void computesTheSameDigestsAsTheJvmInFirefox(@TempDir Path profile) throws Exception {
+        assertSameDigests(Firefox.NAMES, profile);
+    }
+
+    private static void assertSameDigests(String names, Path profile) throws Exception {
         Optional<Path> browser = Visitor.program(names);
         assumeTrue(browser.isPresent(), "no browser is installed of " + names);
 

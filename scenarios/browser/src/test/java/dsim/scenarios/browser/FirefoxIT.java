@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /// Uses both kinds of page in Firefox. [BrowserIT] compares the digests of all shipped scenarios there.
-@Tag("proof")
+@Tag("release")
 @Tag("packaged")
 class FirefoxIT {
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ class LeaderClicksIT extends WithVisitor {
                         name.matches("(bully|ring|gcd|election)-.*") && !name.matches(".*-bug-.*|gcd-greetings"))
                 .toList();
         assertTrue(scenarios.size() >= 15, scenarios.toString());
-        for (String scenario : scenarios) {
+        for (String scenario : Sample.BEFORE_RELEASE.every(3, scenarios)) {
             choose(scenario);
             visitor.find(".track input").sendKeys(Keys.END);
             crashLeader();

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,6 +32,7 @@ class HelpIndexTest {
 
     @ParameterizedTest
     @MethodSource("words")
+    @Tag("proof")
     void containsValidExamples(Word word) {
         for (String algorithm : word.algorithms().isEmpty() ? ImmutableList.of("bully") : word.algorithms()) {
             String yaml = scenario(word, algorithm);

@@ -99,14 +99,23 @@ class ExploreCommandTest {
                 .orElse("");
     }
 
-    @Tag("proof")
+    @Tag("release")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         arbitrage | 1,549
+        bully | 14,737
+        raft | 24,547
+        """)
+    void completesBoundTwoForTheSlowestAlgorithms(String name, String runs) throws IOException {
+        completesBoundTwoForEachShippedAlgorithm(name, runs);
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         berkeley | 1,807
         berkeley-lab | 26
         bitcoin | 1,031
-        bully | 14,737
         chang-roberts | 317
         chord | 341
         chord-clients | 75
@@ -118,7 +127,6 @@ class ExploreCommandTest {
         gossip | 871
         gossip-census | 1,063
         gossip-lab | 1,111
-        raft | 24,547
         ring | 2,600
         torrent | 1,936
         torrent-client | 1,519

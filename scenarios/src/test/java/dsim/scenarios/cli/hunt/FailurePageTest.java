@@ -9,6 +9,7 @@ import dsim.scenarios.testkit.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class FailurePageTest {
         "hunt bully-bug-old-leader --seeds 18..18 --no-shrink --nodes 5, hunt-bully-bug-old-leader-18",
         "explore bully-bug-no-repeat, explore-bully-bug-no-repeat"
     })
+    @Tag("proof")
     void containsTheRecordThatRunWrites(String search, String found) throws IOException, BrokenRecordException {
         Commands dsim = new Commands(finder);
         dsim.run(search + " --html bug.html").assertSays(ExitCode.FAILED);

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ class HuntCommandTest {
 
     /** Both elections of term 4, the crash between them, and the second vote of n1. */
     @Test
+    @Tag("proof")
     void showsTheCausesOfTheFailure() {
         String found =
                 shell.run("hunt", "raft-bug-lost-vote", "--seeds", "689..689").out();

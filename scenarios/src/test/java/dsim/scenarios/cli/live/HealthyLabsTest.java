@@ -7,6 +7,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,6 +49,7 @@ class HealthyLabsTest {
         berkeley-master, params: {every: 1min}     | berkeley-slave, params: {master: first}
         berkeley                                   | berkeley
         """)
+    @Tag("proof")
     void printNoWarning(String first, String member) {
         for (int start : List.of(1, 3, 5)) {
             String restart = "{at: 10s, for: " + 4 * start + "s, crash: other}";

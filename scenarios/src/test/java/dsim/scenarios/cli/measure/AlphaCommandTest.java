@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -237,7 +238,8 @@ class AlphaCommandTest {
     void settlesWithMoreSeeds() {
         String[] study = {"--sizes", "4,10,21,30,100,1001", "--bootstrap", "0", "--seeds"};
         JsonNode few = json(join(study, "1..30")).get("overlays");
-        JsonNode many = json(join(study, "1..300")).get("overlays");
+        JsonNode many =
+                json(join(study, "1.." + Sample.BEFORE_RELEASE.of(300, 100))).get("overlays");
 
         for (int i = 0; i < few.size(); i++) {
             JsonNode row = few.get(i);

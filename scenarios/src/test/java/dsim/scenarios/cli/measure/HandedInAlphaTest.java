@@ -7,6 +7,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class HandedInAlphaTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"uniform", "top-half"})
+    @Tag("proof")
     void aNoShowsNoAlphaForAnySize(String rule) throws IOException {
         String text = measure(rule, "--sizes 12,50 --seeds 1..10").out();
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +153,7 @@ class LoggedSampleTest {
 
     /// Each line alone is within the limit of a watch rule.
     @Test
+    @Tag("proof")
     void refusesAPatternThatIsSlowOnManyLines() throws IOException {
         String log = ("a".repeat(250) + "~").repeat(5000);
 

@@ -61,7 +61,7 @@ class NextStudyIT {
     void peersThatChangeTheirLinksForEverGetTheAdviceOnlyOnce() throws IOException {
         peers("time.sleep(1)", "while True: time.sleep(5); print('add', random.randint(1, 12))");
 
-        JsonNode second = pasted(study("s.yaml --seeds 1..2"));
+        JsonNode second = pasted(study("s.yaml --seeds 1..2 --set nodes.p.hash=shared"));
 
         assertEquals(List.of(), next(second));
     }
@@ -87,6 +87,7 @@ class NextStudyIT {
 
     /// The last three of twelve peers start after 1.8 s, so they have no link at 4.85 s.
     @Test
+    @Tag("proof")
     void unfinishedJoinsGetNoVerdictButALaterStop() throws IOException {
         peers("time.sleep(3)", "");
 
@@ -99,6 +100,7 @@ class NextStudyIT {
     }
 
     @Test
+    @Tag("proof")
     void aLineThatHasLostALinkLeavesNoAlpha() throws IOException {
         peers("if n == 7: print('add', 'p99')", "");
 
@@ -120,6 +122,7 @@ class NextStudyIT {
     }
 
     @Test
+    @Tag("proof")
     void aLargeStudyWithTooFewChoicesAlsoGetsALaterStopIfItNeedsOne() throws IOException {
         peers("", "");
         lab.write("server.py", SERVER.replace("choice(ends)", "choice(ends + 9 * sorted(set(ends)))"));
@@ -131,6 +134,7 @@ class NextStudyIT {
     }
 
     @Test
+    @Tag("proof")
     void peersThatHaveAllExitedGetNeitherANoNorACommand() throws IOException {
         peers("", "time.sleep(3); sys.exit()");
 
@@ -152,6 +156,7 @@ class NextStudyIT {
 
     /// The joins overlap, but no spacing would cure a rule that always takes the first two peers.
     @Test
+    @Tag("proof")
     void hubsGetNoCommand() throws IOException {
         peers("time.sleep(1.5)", "");
         lab.write("server.py", SERVER.replace("choice(ends)", "choice(sorted(set(ends), key=int)[:2])"));

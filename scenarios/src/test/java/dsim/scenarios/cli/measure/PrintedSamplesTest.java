@@ -13,6 +13,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,7 @@ class PrintedSamplesTest {
             [*]                        | (K, V)   | `, `
             *                          | (K, V)   | ~
             """)
+    @Tag("proof")
     void offersThreeReadingsOfNumbersAndEachWorks(String whole, String pair, String between) throws IOException {
         String text = whole.replace("*", rows(pair, between)).replace('~', '\n');
         String plain = rows("K V", "\n");

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ class SmallBootstrapTest {
                 "measure alpha values.txt",
                 "measure alpha --rules preferential --attractiveness 0 --list-limit 50 --sizes 300 --seeds 1..3"
             })
+    @Tag("proof")
     void reportsATestOnlyFromTenSamples(String command) throws IOException {
         Files.write(
                 directory.resolve("values.txt"),

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code new algorithm} writes a project that Maven builds, tests and runs. */
-@Tag("proof")
+@Tag("release")
 class NewAlgorithmIT {
 
     @TempDir

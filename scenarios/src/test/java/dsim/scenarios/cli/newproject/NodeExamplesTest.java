@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +162,7 @@ class NodeExamplesTest {
         push-sum            | weight /= 2;          | weight /= 3;
         ricart-agrawala     | && id() < id          | && false
         """)
+    @Tag("proof")
     void anExamplePassesUnderReorderingAndFailsWithAPlantedBug(String example, String right, String wrong)
             throws IOException {
         files.dsim("new node Mine --example " + example).assertSays(0);

@@ -16,6 +16,7 @@ import dsim.reports.table.NumberColumns;
 import dsim.reports.table.NumberSample;
 import dsim.reports.table.TableException;
 import dsim.scenarios.grade.roster.StudentList;
+import dsim.testkit.Sample;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -166,7 +167,7 @@ class TableReadersTest {
                 text -> new GraphFile("file", text, Optional.empty()).read(true),
                 text -> new GraphFile("file", text, Optional.empty()).read(false),
                 QuoteScript::clean);
-        for (int seed = 0; seed < Integer.getInteger("fuzz.texts", 2000); seed++) {
+        for (int seed = 0; seed < Integer.getInteger("fuzz.texts", Sample.BEFORE_RELEASE.of(2000)); seed++) {
             String text = new SplittableRandom(seed)
                     .ints(seed % 40, 0, pieces.size())
                     .mapToObj(pieces::get)

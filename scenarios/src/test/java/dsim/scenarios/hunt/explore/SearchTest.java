@@ -144,6 +144,7 @@ class SearchTest {
 
     @ParameterizedTest
     @CsvSource({"3, 5, 6", "4, 12, 24", "5, 27, 120"}) // n, 2^n - n, n!
+    @Tag("proof")
     void reachesAllPermutationsOnlyWithEarlyEnds(int senders, int without, int with) {
         String yaml = scenario("run: notes, count: " + (senders + 1));
 
@@ -224,6 +225,7 @@ class SearchTest {
                 "nodes: {g: {run: gcd}, p: {run: gcd-bully, params: {gcd: g}}}",
                 "nodes: {n: {run: raft, count: 2}}\nworkload: [{at: 100ms, every: 100ms..200ms, do: get, node: {pick: 1, of: n}, key: a}]"
             })
+    @Tag("proof")
     void writesEveryRunAsAFileWithTheSameDigest(String nodes) {
         Exploration all = exploration("stop: {at: 800ms}\n" + nodes, true, Kind.values());
         List<Branch> branches = ImmutableList.copyOf(Iterators.concat(

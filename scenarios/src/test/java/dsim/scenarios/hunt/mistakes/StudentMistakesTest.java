@@ -79,6 +79,7 @@ class StudentMistakesTest {
     /// exchange.
     @ParameterizedTest
     @CsvSource({"mutex, counts-twice, 1009", "echo-wave, endless, 46"})
+    @Tag("proof")
     void theSavedScenarioIsNotVacuousWithoutTheBug(String protocol, String bug, int seed) throws IOException {
         plant(new Mistake(protocol, bug));
 
@@ -121,6 +122,7 @@ class StudentMistakesTest {
         "token-ring, TokenRing.java, IndexOutOfBoundsException",
         "stop-and-wait, StopAndWait.java, NullPointerException"
     })
+    @Tag("proof")
     void anExceptionComesFirstWithItsLine(String protocol, String source, String type) throws IOException {
         plant(new Mistake(protocol, "throws"));
 
@@ -184,6 +186,7 @@ class StudentMistakesTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
+    @Tag("proof")
     void aRoleHasTheCausesOfItsNode(Mistake mistake) throws IOException {
         plant(mistake);
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class LossyHuntTest {
 
     @ParameterizedTest
     @CsvSource({"1%, 77, false", "5%, 5, false", "5%, 2, true"})
+    @Tag("proof")
     void excusesExactlyTheFailuresOfTheCorrectRing(String loss, int seed, boolean needsLoss) {
         Shell.Said hunt =
                 dsim("hunt ring-bug-no-skip --jobs 1 --json --loss " + loss + " --seeds " + seed + ".." + seed);

@@ -16,6 +16,7 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.testkit.Sample;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ class LiveClassLawTest {
     @EnumSource
     @Tag("proof")
     void holdsForEveryLab(Lab lab) {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed = 1; seed <= Sample.BEFORE_RELEASE.of(SEEDS, 1); seed++) {
             assertLaw(lab, Seed.of(seed));
         }
     }

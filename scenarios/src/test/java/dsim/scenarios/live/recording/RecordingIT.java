@@ -6,14 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
-import dsim.scenarios.cli.Main;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.ChildJvm;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -154,15 +155,10 @@ class RecordingIT {
     @Tag("proof")
     @Test
     void failsTheCommandIfTheDiskIsFull() throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        "sh",
-                        "-c",
-                        "ulimit -f 2; exec \"$@\" live run few.yaml --record cut.rec --for 1ms",
-                        "sh",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName())
+        List<String> command = new ArrayList<>(
+                List.of("sh", "-c", "ulimit -f 2; exec \"$@\" live run few.yaml --record cut.rec --for 1ms", "sh"));
+        command.addAll(ChildJvm.command());
+        Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();

@@ -93,6 +93,7 @@ class CostStudyTest {
     /// The last of 43 nodes starts at 8.4 s, after the time at which the file crashes the leader.
     @ParameterizedTest
     @ValueSource(ints = {3, 42})
+    @Tag("proof")
     void keepsTheGcdBullyBetweenItsBestAndWorstCase(int m) {
         JsonNode runs = study("gcd-leader-crash --set network.codec= --seeds 1..2 --sizes " + m)
                 .get("runs");
@@ -164,6 +165,7 @@ class CostStudyTest {
     }
 
     @Test
+    @Tag("proof")
     void countsTheSameOverLossyTcpWheneverTheLeaderReturns() {
         String lossy = "gcd-leader-crash --sizes 8 --loss 10% --seeds 1..3";
         JsonNode report = study(lossy);
@@ -246,6 +248,7 @@ class CostStudyTest {
     /// The ring sends 3m − 1 election messages. Its heartbeats contain the name of the announcement.
     @ParameterizedTest
     @CsvSource({"LEADER_ELECTION, UPDATE_LEADER", "ELECTION, newLeader", "ELECTION, KING"})
+    @Tag("proof")
     void givesTheTrueCountWithItsAdvice(String election, String announcement) throws IOException {
         String lab = """
                 stop: {at: 3s}
@@ -320,6 +323,7 @@ class CostStudyTest {
     @CsvSource(
             delimiter = '|',
             value = {"'' | 10", "- {at: 11s, crash: p1} | 5"})
+    @Tag("proof")
     void countsTheLateMessagesOfALatecomerUntilTheNextFault(String fault, int messages) throws IOException {
         writeLab(LAB.replace("[{at: 7s, crash: leader}]", "\n- {at: 7s, crash: leader}\n" + fault));
 

@@ -79,6 +79,7 @@ class ElectionEndTest {
             """;
 
     @Test
+    @Tag("proof")
     void givesTheSameFinishedCountWithTenTimesTheTime() {
         int finished = 0;
         Random random = new Random(1);
@@ -107,6 +108,7 @@ class ElectionEndTest {
     }
 
     @Test
+    @Tag("proof")
     void countsEveryElectionMessageAfterTheOnlyCrash() {
         Random random = new Random(2);
         for (int i = 0; i < CASES; i++) {
@@ -129,6 +131,7 @@ class ElectionEndTest {
 
     /// A message that dies with its connection has no event. If it stayed on its way, its election would never finish.
     @Test
+    @Tag("proof")
     void seesTheEndOfEveryMessageOverLossyTcp() {
         Random random = new Random(3);
         for (int seed = 0; seed < 20; seed++) {

@@ -10,6 +10,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ class WholeCostTest {
 
     @ParameterizedTest
     @CsvSource({"HERE, COORDINATOR, never", "OK, COORDINATOR, GET_COORDINATOR", "HERE, GET_coordinator, PING"})
+    @Tag("proof")
     void givesTheWholeCost(String answer, String announcement, String poll) throws IOException {
         write(BULLY, 4, answer + " " + announcement + " " + poll, "");
 
@@ -116,6 +118,7 @@ class WholeCostTest {
 
     @ParameterizedTest
     @CsvSource({"OK, never", "HERE, never", "OK, GET_COORDINATOR"})
+    @Tag("proof")
     void givesNoCostIfTheAnnouncementIsUnknown(String answer, String poll) throws IOException {
         write(BULLY, 4, answer + " CHIEF " + poll, "");
 

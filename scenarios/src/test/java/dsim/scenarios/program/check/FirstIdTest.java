@@ -8,6 +8,7 @@ import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class FirstIdTest {
             x1233x3x4    | always: at-most-one-leader            | vacuous
             x1233x1233x0 | always: at-most-one-leader            | pass
             """)
+    @Tag("proof")
     void givesOnlyVerdictsThatHoldWithBothFirstIds(String script, String check, String verdict) throws IOException {
         JsonNode run = run(script, "expect: [{" + check + "}]");
 

@@ -84,6 +84,7 @@ class PrintedClocksIT {
             run: time-server, params: {dialect: text}, port: 8000 | 0.5           | 20s | 100ms       | PASS
             run: time-server, params: {dialect: text}, port: 8000 | 0             | 20s | 100ms       | FAIL
             """)
+    @Tag("proof")
     void judgesTheTimeAfterEachAnswer(String server, String arguments, String offset, String latency, Status outcome)
             throws IOException {
         assertOutcome(

@@ -172,26 +172,20 @@ class ProgramOverlayIT {
         assertEquals(53, report.at("/crashReports/0/at").asDouble() / 1e9, 0.1);
     }
 
+    /// `DocsTest` runs the study on that page, and compares its interval with the page.
     @Test
-    @Tag("proof")
-    void theExampleAdvisesAStudyThatGivesIntervals() {
-        String advice = lab.dsim("new python lab --example gossip").out().strip();
+    void theExampleAdvisesTheStudyOfTheManual() throws IOException {
+        String advice = lab.dsim("new python peers --example gossip").out().strip();
 
-        Shell.Said study = lab.dsim(advice.substring(advice.lastIndexOf("dsim ") + "dsim ".length()) + " --json");
+        String study = advice.substring(advice.lastIndexOf("dsim measure alpha "));
 
-        JsonNode overlays = JsonMapper.shared().readTree(study.out()).required("overlays");
-        assertEquals(
-                1,
-                overlays.valueStream()
-                        .filter(row -> row.hasNonNull("alphaMedianLow"))
-                        .filter(row -> row.path("alphaLawLow").asDouble(9) < 3
-                                && row.path("alphaLawHigh").asDouble(0) > 3)
-                        .count());
+        assertTrue(Files.readString(Path.of("docs/alpha.md")).contains("\n" + study + " --csv "), study);
     }
 
     /// Each peer links to p1, p2 and p3.
     @ParameterizedTest
     @CsvSource({"0, no, hubs", "1, short tail, further apart"})
+    @Tag("proof")
     void theStudyJudgesTheChoicesUnlessTheyArePrintedLate(int seconds, String conclusion, String reason)
             throws IOException {
         peers(14, "time.sleep(" + seconds + ")\nfor other in range(1, min(n, 4)): print('add', other)", "", "");

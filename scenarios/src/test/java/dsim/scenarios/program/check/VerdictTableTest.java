@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -135,6 +136,7 @@ class VerdictTableTest {
 
     @ParameterizedTest
     @MethodSource("cells")
+    @Tag("proof")
     void tellsRightFromWrong(Row row, Column column) throws IOException {
         assertOutcome(Status.PASS, run(row, column, false));
         assertFound(row, column, run(row, column, true));

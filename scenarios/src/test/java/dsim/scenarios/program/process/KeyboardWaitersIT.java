@@ -7,6 +7,7 @@ import dsim.scenarios.program.ProgramLab;
 import dsim.scenarios.run.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class KeyboardWaitersIT {
     }
 
     @Test
+    @Tag("proof")
     void namesJavaPrograms() throws IOException {
         ProgramLab lab = new ProgramLab(directory).with("Main.java", """
                 import java.net.*;

@@ -38,6 +38,7 @@ class PowerLossIT {
     }
 
     @Test
+    @Tag("proof")
     void everyWayOfSyncingInPythonIsSeen() throws IOException {
         lab.write("given", "from the user");
         lab.write("p.py", """
@@ -148,12 +149,11 @@ class PowerLossIT {
         lab.dsim("explore s.yaml").assertSays(2, "cannot place");
     }
 
+    /// `DocsTest` hunts the unchanged example, and compares the failure with `power-loss.md`.
     @Tag("proof")
     @Test
-    void theJournalFailsUntilItSyncsBeforeItAnswers() throws IOException {
+    void theJournalPassesIfItSyncsBeforeItAnswers() throws IOException {
         lab.dsim("new python e --example journal").assertSays(0);
-        lab.dsim("run e/lab.yaml").assertSays(0);
-        lab.dsim("hunt e/chaos.yaml").assertSays(1, "store loses power", "bytes of journal.db");
 
         Path store = lab.directory().resolve("e/store.py");
         Files.writeString(store, Files.readString(store).replaceFirst("(.*STORED.*\n)(.*fsync.*\n)", "$2$1"));

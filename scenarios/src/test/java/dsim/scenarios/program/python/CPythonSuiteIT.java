@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// simulator too; or `differences.txt` has its reason. Every release of Python has other tests, so with another release
 /// than that of the list, a module with further differences is aborted and names them. `-Dmodules=REGEX` selects
 /// modules.
-@Tag("proof")
+@Tag("release")
 @EnabledOnOs(OS.LINUX)
 class CPythonSuiteIT {
 

@@ -52,6 +52,7 @@ class GrpcOracleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"calls", "connections", "asynchronous", "loops"})
+    @Tag("proof")
     void theSimulatorPrintsTheStoredOutput(String probes) throws IOException {
         PythonLab.assumePython();
         Files.writeString(directory.resolve("s.yaml"), "stop: {at: 60s}\nnodes: {p: {python: " + probes + ".py}}");

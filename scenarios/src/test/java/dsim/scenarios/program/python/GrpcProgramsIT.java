@@ -5,6 +5,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class GrpcProgramsIT {
     }
 
     @Test
+    @Tag("proof")
     void aHuntFindsNoFaultInACorrectProgram() throws IOException {
         client("print(ask(b'2'), ask(b'3'), ask(b'4'))");
         lab.write("s.yaml", NODES + "stop: {at: 9s}\nexpect: [{finally: {prints: 1 OUT_OF_RANGE 2}}]");
@@ -126,6 +128,7 @@ class GrpcProgramsIT {
             import grpc.beta                                             | import grpc.beta
             channel._channel                                             | grpcio's private attribute
             """)
+    @Tag("proof")
     void refusesAnUnsupportedFeatureEvenIfTheProgramCatchesErrors(String statement, String feature) throws IOException {
         client("try: " + statement + "\nexcept BaseException: pass");
 

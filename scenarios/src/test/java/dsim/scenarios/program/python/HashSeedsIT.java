@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ class HashSeedsIT {
                 LINK + ", edition: 7 | 1",
                 "hash: own, edition: 7 | 8"
             })
+    @Tag("proof")
     void tenNodesHaveSoManyHashes(String keys, long distinct) throws IOException {
         scenario(keys, "");
 
@@ -77,6 +79,7 @@ class HashSeedsIT {
     }
 
     @Test
+    @Tag("proof")
     void aRestartedNodeGetsAnotherHashSeed() throws IOException {
         scenario(LINK, "faults: [{at: 1s, crash: p1}, {at: 2s, restart: p1}]");
 
@@ -84,6 +87,7 @@ class HashSeedsIT {
     }
 
     @Test
+    @Tag("proof")
     void theSeedShufflesTheHashSeedsAndTheRecordStoresTheKey() throws IOException {
         scenario(LINK, "");
 

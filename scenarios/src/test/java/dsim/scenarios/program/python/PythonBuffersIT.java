@@ -29,6 +29,7 @@ class PythonBuffersIT {
     /// The numbers of bytes are those of Linux on loopback.
     @ParameterizedTest
     @CsvSource({"0, 0, 4291584", "65536, 0, 271360", "65536, 65536, 269826", "1048576, 1048576, 4191336"})
+    @Tag("proof")
     void sendAsMuchAsOnLinuxAndGoOnWhenThePeerReads(int sendOption, int receiveOption, int linux) throws IOException {
         lab.write("a.py", """
             s = socket.socket()
@@ -50,6 +51,7 @@ class PythonBuffersIT {
     }
 
     @Test
+    @Tag("proof")
     void deadlockIfBothSendBeforeTheyRead() throws IOException {
         lab.write("a.py", ACCEPT + "c.sendall(bytes(64_000_000)); c.recv(1)");
         lab.write("b.py", CONNECT + "\nc.sendall(bytes(64_000_000)); c.recv(1)");

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -140,6 +141,7 @@ class PythonIsolationIT {
     }
 
     @Test
+    @Tag("proof")
     void ordersSetsAndRunsSqliteByTheSeed() throws IOException {
         lab.write(
                 "lib/site-packages/package.py",

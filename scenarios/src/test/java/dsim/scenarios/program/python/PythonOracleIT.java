@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ class PythonOracleIT {
                 "redirections.py",
                 "streams.py"
             })
+    @Tag("proof")
     void printsWhatTheProgramPrintsWithoutIt(String program, @TempDir Path directory) throws Exception {
         PythonLab.assumePython();
         String source = Resources.toString(

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import dsim.scenarios.cli.Main;
+import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
@@ -170,6 +170,7 @@ class PythonProcessIT {
         while waits < 2000: waits += 1; poll(0.001)                              | 3 | false
         while waits < 2000: waits += 1; run(asyncio.sleep(0.001))                | 3 | false
         """)
+    @Tag("proof")
     void letsOnlyAnIdlePollingLoopOversleep(String loop, int edition, boolean oversleeps) throws IOException {
         lab.write("a.py", """
             import asyncio, selectors
@@ -252,16 +253,7 @@ class PythonProcessIT {
     void endsWhenDsimIsKilled() throws Exception {
         lab.write("a.py", "os.fork() and os.wait(); print('looping\\n' * 9999); any(iter(int, 1))");
         lab.write("s.yaml", "stop: {at: 9s}\n" + ALONE);
-        Process dsim = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "run",
-                        "s.yaml",
-                        "--narrate")
-                .directory(lab.directory().toFile())
-                .start();
+        Process dsim = Program.process(lab.directory(), "run", "s.yaml", "--narrate");
         assertNotEquals(-1, dsim.getInputStream().read());
         List<ProcessHandle> serverNodeAndChild = dsim.descendants().toList();
 

@@ -3,6 +3,7 @@ package dsim.scenarios.program.python;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.scenarios.testkit.PythonLab;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,7 +102,7 @@ class PythonVerdictsIT {
         lab.write("cid/lab.py", "print('chose 1')");
         lab.write("dan/a.py", "print('chose 1'");
         lab.write("eve/a.py", "print('picked 1')");
-        lab.write("fay/a.py", "while True: print('x' * 1000)");
+        lab.write("fay/a.py", "while True: print('x' * %d)".formatted(Sample.BEFORE_RELEASE.of(1000, 10)));
         String grade = "grade s.yaml ada bob cid dan eve fay --seeds 1..2";
 
         lab.dsim(grade)

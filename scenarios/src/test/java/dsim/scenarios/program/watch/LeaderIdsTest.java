@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,7 @@ class LeaderIdsTest {
             5 4 3 2 1      | {n}   | 3 | false
             71 18 93 40 56 | {n}   | 0 | false
             """)
+    @Tag("proof")
     void followersOfADeadNodeNeverPassAndACorrectElectionNeverFails(
             String written, String arguments, int firstCrash, boolean mustPass) throws IOException {
         List<Integer> ids =

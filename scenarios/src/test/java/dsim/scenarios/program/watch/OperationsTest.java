@@ -9,6 +9,7 @@ import dsim.scenarios.run.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,6 +96,7 @@ class OperationsTest {
         A put b, > b, A no, @ 22 & > b & B get & B is b       | VACUOUS | FAIL
         put a & is ok & get & is a, put b, put c              | PASS    | VACUOUS
         """)
+    @Tag("proof")
     void guessesNoAttemptsAndNoDeclarations(String steps, Status expected, Status inEdition6) throws IOException {
         assertOutcome(expected, run(steps, 7));
         assertOutcome(inEdition6, run(steps, 6));

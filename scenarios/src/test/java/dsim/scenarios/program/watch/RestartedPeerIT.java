@@ -6,6 +6,7 @@ import dsim.scenarios.testkit.PythonLab;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,7 @@ class RestartedPeerIT {
 
     @ParameterizedTest
     @CsvSource({"hub port 10", "joiner port 10", "both identity 10", "both port 70"})
+    @Tag("proof")
     void aReportOfTheCrashedProcessLeavesTheNewLink(String arguments) throws IOException {
         JsonNode report = run(arguments, "");
 
@@ -75,6 +77,7 @@ class RestartedPeerIT {
 
     @ParameterizedTest
     @CsvSource({"hub, 1", "joiner, 1", "both, 2"})
+    @Tag("proof")
     void aReportOfTheNewPortEndsTheNewLinkUnlessBothEndsHaveReportedIt(String reporters, int links) throws IOException {
         JsonNode report = run(reporters + " port 10", ", {at: 30s, pause: p3}");
 

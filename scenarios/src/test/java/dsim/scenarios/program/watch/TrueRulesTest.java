@@ -7,6 +7,7 @@ import com.google.common.collect.Sets;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.program.process.Transcripts;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -203,11 +204,14 @@ class TrueRulesTest {
     @EnumSource
     @Tag("proof")
     void aTrueRuleSpoilsNoVerdict(Ids ids) throws IOException {
-        long seed = 0;
+        List<Election> elections = new ArrayList<>();
         for (Story story : Story.values()) {
             for (Victory victory : Victory.values()) {
-                assertLaw(new Election(ids, victory, story, ++seed));
+                elections.add(new Election(ids, victory, story, elections.size() + 1));
             }
+        }
+        for (Election election : Sample.BEFORE_RELEASE.every(3, elections)) {
+            assertLaw(election);
         }
     }
 

@@ -8,7 +8,9 @@ import dsim.algorithms.lab.Lab;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.testkit.Commands;
+import dsim.scenarios.testkit.LabScenarios;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +58,7 @@ class SavedOptionsLawTest {
         ring --starter 3 --seed 9 --until 3s | --nodes 4 | --ids 5,9,3 |
         bully --nodes 2 | --identity 9,1234567 --identity 4,4100200 | --identity 1,1234567 | --identity 1,1234567 --identity 4,4100200
         """)
+    @Tag("proof")
     void aNewOptionReplacesTheSavedOptionWithItsSubject(String kept, String replaced, String change, String atOnce) {
         JsonNode whole = dsim().json("run " + kept + " " + (atOnce == null ? change : atOnce));
         dsim().json("run " + kept + " " + replaced + " --out saved");
@@ -63,9 +66,13 @@ class SavedOptionsLawTest {
         assertSameRun(whole, "run saved " + change);
     }
 
+    static List<String> sampleOfLabs() {
+        return Sample.BEFORE_RELEASE.every(3, LabScenarios.all());
+    }
+
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
+    @MethodSource("sampleOfLabs")
     void holdsForChainsOfDeclaredInputs(String scenario) throws IOException {
         Lab lab = Labs.withScenario(scenario).orElseThrow();
         Random random = new Random(scenario.hashCode() + Long.getLong("seed", 0));

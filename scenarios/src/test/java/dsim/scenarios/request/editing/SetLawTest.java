@@ -187,6 +187,7 @@ class SetLawTest {
     }
 
     @Test
+    @Tag("proof")
     void aSweepOfSavedIdentifiersPrintsTheCommandsOfItsStarters() throws IOException {
         save("bully-coordinator-collapses --ids 9,7,5,3,1");
 
@@ -195,6 +196,7 @@ class SetLawTest {
 
     @ParameterizedTest
     @CsvSource({"9@1s+5s", "9@500ms", "3@500ms", "5@3s+1s"})
+    @Tag("proof")
     void aSweepWithIdentifiersAndACrashPrintsTheCommandsOfItsRuns(String crash) throws IOException {
         String lab = "bully-coordinator-collapses";
         String options = " --ids 3,9,5,7 --crash " + crash;
@@ -214,6 +216,7 @@ class SetLawTest {
         bully-coordinator-collapses --ids 2,8,4,6,11 | nodes.p6=
         ring --ids 5,9,3                             | nodes.p9.start=500ms
         """)
+    @Tag("proof")
     void aValueReachesANodeThatOnlyAListCreates(String exercise, String set) throws IOException {
         save(exercise);
         String expected = dsim.digest("run exported.yaml --set " + set);
@@ -250,6 +253,7 @@ class SetLawTest {
         workload=[{"at":"2s","do":"elect","node":"p1","else":"p7"}]        | 4
         workload[1]={"at":"2s","do":"elect","node":"p5"} --set workload[1].node=p7 --set workload[0]= | 4
         """)
+    @Tag("proof")
     void theTypedNodeStarts(String set, int messages) throws IOException {
         String exercise = "bully-coordinator-collapses --ids 3,9,5,7";
         save(exercise);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,6 +138,7 @@ class DoubtLawIT {
 
     @ParameterizedTest
     @MethodSource("twins")
+    @Tag("proof")
     void allCommandsAgreeOnPrograms(Kind kind, boolean isDoubted) throws IOException {
         PythonLab.assumePython();
         PythonLab lab = new PythonLab(directory);
@@ -173,6 +175,7 @@ class DoubtLawIT {
     /// The last two of twelve peers are late. All others link to the two peers before them.
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("proof")
     void chartsAndStudiesHaveNoAlphaForUnfinishedJoins(boolean isDoubted) throws IOException {
         PythonLab.assumePython();
         PythonLab lab = new PythonLab(directory);
@@ -198,6 +201,7 @@ class DoubtLawIT {
     /// A peer starts every 24 ms, and a join needs more than a round trip of 200 ms.
     @ParameterizedTest
     @CsvSource({"1s, true", "10s, false"})
+    @Tag("proof")
     void shippedPeersThatAreStillJoiningGiveNoAlpha(String end, boolean isDoubted) throws IOException {
         Files.writeString(directory.resolve("s.yaml"), """
                 stop: {at: %s}
@@ -252,6 +256,7 @@ class DoubtLawIT {
     /// A server that never binds a port is the teacher's fault, or the student's own failure.
     @ParameterizedTest
     @CsvSource({"', folder: .', 5", "'', 1"})
+    @Tag("proof")
     void gradesByWhoseServerHasNoPort(String folder, int exitCode) throws IOException {
         PythonLab.assumePython();
         PythonLab lab = new PythonLab(directory);
@@ -308,6 +313,7 @@ class DoubtLawIT {
         "MISSING, OTHER, 9, pass",
         "MISLEADING, OTHER, 1, fail"
     })
+    @Tag("proof")
     void liveRunsAgreeWithSimulatedRuns(Doubt.Kind kind, Guess about, int limit, String verdict) throws IOException {
         MetricDefinition metric = new Aggregate<>(() -> new Guesser(new Doubt(kind, about, "it is a guess", "Say it")))
                 .metric("guessed", MetricDefinition.Unit.COUNT, "a guess", _ -> Measurement.of(1, 7))

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,6 +121,7 @@ class StoryTest {
 
     @ParameterizedTest
     @MethodSource("elections")
+    @Tag("proof")
     void tellsLeadersGapsAndMessagesAsTheyWere(String name) {
         for (int seed = 1; seed <= SEEDS; seed++) {
             Log log = new Log();
@@ -181,6 +183,7 @@ class StoryTest {
 
     @ParameterizedTest
     @MethodSource("otherRoles")
+    @Tag("proof")
     void givesNoRoleToANodeThatIsDown(String name) {
         for (int seed = 1; seed <= SEEDS; seed++) {
             List<TraceEvent> crashes = new ArrayList<>();

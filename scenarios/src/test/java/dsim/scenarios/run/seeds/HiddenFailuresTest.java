@@ -28,6 +28,7 @@ class HiddenFailuresTest {
             no-repeat | at: 1s, for: 30s, partition: {of: p, into: 2}}, {at: 4s, heal: all | 1
             none      | at: 1s, for: 30s, partition: {of: p, into: 2}}, {at: 4s, heal: all | 0
         """)
+    @Tag("proof")
     void aPlannedFaultHidesNoMissingRecovery(String bug, String planned, int exitCode) throws IOException {
         lab.write("s.yaml", """
             stop: {at: 40s}

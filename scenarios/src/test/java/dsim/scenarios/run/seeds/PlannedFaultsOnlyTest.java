@@ -57,6 +57,7 @@ class PlannedFaultsOnlyTest {
                 "sweep s.yaml --vary nodes.p.params.probe-every=1s,never",
                 "hunt s.yaml --set chaos.edition=1 --set chaos.kinds=[duplicate]"
             })
+    @Tag("proof")
     void givesTheCommandThatRepeatsAMissedDeadline(String command) throws BrokenRecordException {
         Map<?, ?> plan = (Map<?, ?>)
                 Objects.requireNonNull(json(1, command + " --seeds 1..3").get("withoutRandomFaults"));
@@ -100,6 +101,7 @@ class PlannedFaultsOnlyTest {
 
     @ParameterizedTest
     @CsvSource({"run s.yaml, 0", "sweep s.yaml --seeds 1..2, 1", "hunt s.yaml --seeds 1..2, 1"})
+    @Tag("proof")
     void namesTheMovedDeadlinesAndTheMissingKinds(String command, int exitCode) throws BrokenRecordException {
         Map<?, ?> report = json(exitCode, command);
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class NamedCausesIT {
         {finally: {prints: total}} | BrokenPipeError() | ConnectionResetError
         {finally: {prints: up}}    | KeyError(1)       | ''
         """)
+    @Tag("proof")
     void namesAnAllowedExceptionUnlessTheRunPasses(String check, String second, String named) throws IOException {
         Files.createDirectories(directory.resolve("class/ada"));
         String program = """
@@ -81,6 +83,7 @@ class NamedCausesIT {
     }
 
     @Test
+    @Tag("proof")
     void doesNotExcuseAClientWithoutARetryByTheAssumptionsOfItsServer() throws IOException {
         lab().write("c.py", """
             s = socket.socket(type=socket.SOCK_DGRAM)

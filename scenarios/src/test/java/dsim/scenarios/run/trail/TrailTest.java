@@ -156,6 +156,7 @@ class TrailTest {
     }
 
     @Test
+    @Tag("proof")
     void showsBothElectionsAndTheCrashBetweenThemInAStorm(@TempDir Path directory) {
         Shell.Said said = Shell.in(directory).run("hunt", "raft-bug-lost-vote", "--storm", "--no-shrink", "--brief");
 

@@ -114,6 +114,7 @@ class DiagramIT {
 
     /** The oracle is the event log: a message is on its way from its sending to its delivery. */
     @Test
+    @Tag("proof")
     void playsWhatTheEventLogSays() throws IOException, InterruptedException {
         shell.run("run", "bully-leader-crash", "--out", "run", "--log", "json", "--html", "run.html");
         long nanos = 8_585_000_000L;

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,6 +54,7 @@ class ElectionSketchesTest {
             ring      | largest  | probe-every: 1s               | no
             ring      | smallest | probe-every: 1s, bug: no-skip | no
             """)
+    @Tag("proof")
     void everyRowAgreesWithTheRun(String algorithm, String order, String params, String expectedEvidence) {
         String gcd = algorithm.equals("gcd-bully") ? "gcd: {run: gcd, params: {" + params + "}}," : "";
         ScenarioReader reader = new ScenarioReader(AlgorithmRegistry.ofClassPath());

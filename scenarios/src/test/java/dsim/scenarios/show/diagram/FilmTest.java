@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,7 @@ class FilmTest {
             gossip-lab | 5ms..50ms | dialect: handout
             gossip     | 5ms..50ms | seeds: seed
             """)
+    @Tag("proof")
     void theSketchedMessageIsThePeersOwn(String protocol, String latency, String params) {
         run("""
                 seed: 7

@@ -10,6 +10,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ class MarketStepsTest {
             50ms  | [{at: 1s, for: 4s, pause: detector}]      | too late, too late, in time, in time
             50ms  | [{at: 2500ms, for: 3s, crash: detector}]  | in time, missed, in time, in time
             """)
+    @Tag("proof")
     void nameTheOutcomeOfEachCycle(String latency, String faults, String outcomes) {
         assertEquals(
                 outcomes,

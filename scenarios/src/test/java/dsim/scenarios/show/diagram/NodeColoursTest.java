@@ -11,6 +11,7 @@ import dsim.scenarios.run.SimulatedRun;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,7 @@ class NodeColoursTest {
         "berkeley-lab, behind, 4",
         "cristian-lab, behind, 4"
     })
+    @Tag("proof")
     void aStateHasTheColourOfItsMeaning(String scenario, String group, int colour) {
         assertEquals(Set.of(colour), colours(scenario, group));
     }

@@ -336,6 +336,7 @@ class FetchBlockTest {
 
     @ParameterizedTest
     @MethodSource("announcements")
+    @Tag("proof")
     void acceptsOnlyHashesThatLinkToTheKnownChain(Function<InventoryItem[], ImmutableList<BitcoinMessage>> answer) {
         BitcoinWorld world = world().node("p", ScriptedPeer.role((said, peer) -> {
                     if (said instanceof GetBlocks get) {
