@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinearizableTest {
@@ -95,6 +96,7 @@ class LinearizableTest {
 
     /** The oracle tries all orders. */
     @Test
+    @Tag("proof")
     void agreesWithAnExhaustiveSearch() {
         int contradictory = 0;
         for (int seed = 1; seed <= 2000; seed++) {

@@ -89,6 +89,7 @@ class OutageHistoriesTest {
     }
 
     @Test
+    @Tag("proof")
     void findsAWrongComparisonAfterManyTimeouts() {
         List<Operation> history = new RandomHistory(3, 5, 0.2, true).draw(500, 1);
         for (int id = -3; id < 0; id++) {

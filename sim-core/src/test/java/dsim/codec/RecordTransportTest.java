@@ -129,6 +129,7 @@ class RecordTransportTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("proof")
     void encodesAndDecodesRandomMessages(Transport.Kind kind) throws MalformedMessageException {
         RecordTransport<Specimen> transport = transport(Specimen.class, kind);
         Codec<Specimen> codec = transport.codec(SELF);

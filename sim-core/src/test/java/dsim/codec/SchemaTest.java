@@ -167,6 +167,7 @@ class SchemaTest {
     }
 
     @Test
+    @Tag("proof")
     void encodesDecodesAndMeasuresRandomValues() throws MalformedMessageException {
         Schema schema = Schema.of(Specimen.class);
 

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Timers against a table of when each is due, which is slower and simpler. */
@@ -243,6 +244,7 @@ class TimerTest {
     }
 
     @Test
+    @Tag("proof")
     void isRescheduledWithoutAllocation() {
         int nodes = 10_000;
         Simulation.Builder plan = Simulation.with(Seed.of(1))

@@ -257,6 +257,7 @@ class BitcoinLiveIT {
     /** The next peer is a stranger too: a good one would have to answer within the same short time. */
     @ParameterizedTest
     @MethodSource("silentStrangers")
+    @Tag("proof")
     void givesUpOnASilentPeerAndTriesTheNext(Stranger stranger) throws Exception {
         List<Observation> facts = new ArrayList<>();
         try (ServerSocket first = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());

@@ -16,6 +16,7 @@ import dsim.testkit.SeededTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /** A Bully group in a storm, and in the calm after it. */
 class BullyGroupTest {
@@ -29,11 +30,13 @@ class BullyGroupTest {
             ANSWER.multipliedBy(5).plus(COORDINATOR).plus(PROBE);
 
     @SeededTest(seeds = 300)
+    @Tag("proof")
     void agreesAfterFaultsOfDatagrams(Seed seed) {
         assertSettles(seed, RecordTransport.datagram(BullyMessage.class));
     }
 
     @SeededTest(seeds = 300)
+    @Tag("proof")
     void agreesAfterFaultsOfStreams(Seed seed) {
         assertSettles(seed, RecordTransport.stream(BullyMessage.class));
     }

@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -81,6 +82,7 @@ class ChangRobertsTheoryTest {
     /** Tolerance: four standard errors of the mean of the samples. */
     @ParameterizedTest
     @ValueSource(ints = {16, 64, 128})
+    @Tag("proof")
     void matchesTheMeanOverSampledPlacements(int n) {
         Rng rng = new Rng(StreamKey.of(Seed.of(n), "placements"));
         double sum = 0;

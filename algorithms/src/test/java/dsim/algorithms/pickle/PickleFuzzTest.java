@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dsim.codec.MalformedMessageException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Arbitrary bytes give a value, which is written and read again as it was, or a refusal, and nothing else. In a build the inputs
@@ -16,6 +17,7 @@ class PickleFuzzTest {
     private static final PickleLimits LIMITS = PickleLimits.ofBytes(1 << 12);
 
     @FuzzTest(maxDuration = "5m")
+    @Tag("proof")
     void readsOrRefusesAnyBytes(byte[] bytes) throws MalformedMessageException {
         Optional<Pickled> value;
         try {

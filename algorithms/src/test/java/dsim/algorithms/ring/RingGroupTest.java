@@ -16,6 +16,7 @@ import dsim.testkit.SeededTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /** A ring in a storm, and in the calm after it. */
 class RingGroupTest {
@@ -28,12 +29,14 @@ class RingGroupTest {
     private static final Duration SETTLING = LAP.multipliedBy(3).plus(PROBE).plus(ANSWER);
 
     @SeededTest(seeds = 150)
+    @Tag("proof")
     void agreesAfterFaultsOfDatagrams(Seed seed) {
         assertSettles(seed, RecordTransport.datagram(RingMessage.class), 0);
     }
 
     /** A stream that broke during the storm is noticed when it is used: each member may find one, and lose a lap to it. */
     @SeededTest(seeds = 150, pinned = 46)
+    @Tag("proof")
     void agreesAfterFaultsOfStreams(Seed seed) {
         assertSettles(seed, RecordTransport.stream(RingMessage.class), 1);
     }

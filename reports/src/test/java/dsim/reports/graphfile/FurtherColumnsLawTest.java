@@ -176,6 +176,7 @@ class FurtherColumnsLawTest {
     }
 
     @Test
+    @Tag("proof")
     void readsTheFirstColumnsBeforeNumbersThatLookLikeNodes() {
         for (int seed = 1; seed <= 10; seed++) {
             Random random = new Random(seed * 1_000_003L);
@@ -340,6 +341,7 @@ class FurtherColumnsLawTest {
 
     /// Weights or rounds in the range of a numbered side can pass for nodes.
     @Test
+    @Tag("proof")
     void neverReadsAnotherNumberedBipartiteGraphInSilence() {
         for (int seed = 1; seed <= 20; seed++) {
             Random random = new Random(seed * 1_000_003L);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The oracle is a HashMap.
@@ -20,6 +21,7 @@ class NameTableTest {
     }
 
     @Test
+    @Tag("proof")
     void numbersNamesInTheOrderOfTheirFirstMention() {
         SplittableRandom random = new SplittableRandom(1);
         NameTable table = new NameTable();

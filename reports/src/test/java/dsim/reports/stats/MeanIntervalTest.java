@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.reports.stats.MeanInterval.Kind;
-import dsim.testkit.Sample;
+import dsim.testkit.SampleOf;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -95,12 +95,8 @@ class MeanIntervalTest {
         return Math.abs(there - back) / 2;
     }
 
-    static List<Law> sampleOfLaws() {
-        return Sample.BEFORE_RELEASE.every(4, laws());
-    }
-
     @ParameterizedTest
-    @MethodSource("sampleOfLaws")
+    @SampleOf(method = @MethodSource("laws"))
     @Tag("proof")
     void coversTheMeanAsOftenAsTheManualSays(Law law) {
         Random random = new Random(1);
@@ -195,7 +191,7 @@ class MeanIntervalTest {
     }
 
     @Test
-    @Tag("proof")
+    @Tag("release")
     void coversTheMeanWhereASweepStops() {
         Random random = new Random(1);
         for (Law law : laws().subList(0, 7)) {

@@ -15,7 +15,7 @@ class PowerLawTest {
      * the degrees begin, it is far from the exponent of their tail.
      */
     @Test
-    @Tag("proof")
+    @Tag("release")
     void hasTheExpectedBiasForSmallDegrees() {
         DegreeLaw barabasi = Degrees.preferential(2, 0);
         DegreeLaw halfWay = Degrees.preferential(2, -1);

@@ -48,7 +48,7 @@ class AnswerLawsTest {
     @TempDir
     private Path directory;
 
-    static Stream<Lab> smallLabs() {
+    static Stream<Lab> allLabs() {
         return Stream.of(
                 new Lab("uppercase-datagram-lost", "server lucky unlucky", 2001, 2030),
                 new Lab("gcd-greetings", "g client m1 late", 1001, 1200),
@@ -57,27 +57,21 @@ class AnswerLawsTest {
                 new Lab("cristian-lab", "server phone laptop", 1, 500),
                 new Lab("berkeley-lab", "master kmc mit", 1, 12_000),
                 new Lab("ring-process-five-starts", "p1 p5 p6 p8", 900, 1200),
-                new Lab("bully-leader-crash", "p1 p3 p6 p7", 1, 40_000));
-    }
-
-    static Stream<Lab> allLabs() {
-        return Stream.concat(
-                smallLabs(),
-                Stream.of(
-                        new Lab("chord-lab --nodes 6", "n1 n2 n6", 16_000, 100_000),
-                        new Lab("bitcoin-lab", "peer client", 1, 450),
-                        new Lab("gossip-lab --nodes 5", "seed1 peer1 peer3 peer5", 14_000, 100_000),
-                        new Lab(
-                                "torrent-server-against-peers --nodes peer=2 --nodes client=2",
-                                "server seed peer1 client2",
-                                1,
-                                25_000)));
+                new Lab("bully-leader-crash", "p1 p3 p6 p7", 1, 40_000),
+                new Lab("chord-lab --nodes 6", "n1 n2 n6", 16_000, 100_000),
+                new Lab("bitcoin-lab", "peer client", 1, 450),
+                new Lab("gossip-lab --nodes 5", "seed1 peer1 peer3 peer5", 14_000, 100_000),
+                new Lab(
+                        "torrent-server-against-peers --nodes peer=2 --nodes client=2",
+                        "server seed peer1 client2",
+                        1,
+                        25_000));
     }
 
     @ParameterizedTest
     @MethodSource("allLabs")
     @Tag("proof")
-    void showsEveryAddedFaultOfMoreQuestions(Lab lab) {
+    void showsEveryAddedFault(Lab lab) {
         ask(lab, Sample.BEFORE_RELEASE.of(12));
     }
 

@@ -14,6 +14,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.testkit.SampleOf;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +64,7 @@ class EncodedScenariosTest {
     }
 
     @ParameterizedTest
-    @MethodSource("cases")
+    @SampleOf(method = @MethodSource("cases"))
     void keepTheirResultsWithALatecomerAndACrash(String name, List<String> settings) {
         Group last = read(name, Overrides.none()).groups().getLast();
 

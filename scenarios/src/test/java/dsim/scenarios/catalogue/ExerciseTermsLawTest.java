@@ -134,6 +134,7 @@ class ExerciseTermsLawTest {
             10,2 | 10 2
             15   | 15
             """)
+    @Tag("proof")
     void newKeysReplaceAllKeysOfASavedRun(String keys, String expected) {
         dsim("run chord --bits 4 --ids 3,7,11,14 --key 6,10,15 --out saved").assertSays(0);
 
@@ -164,6 +165,7 @@ class ExerciseTermsLawTest {
             cristian --clock server=9:07 --clock phone=9:00 --latency 20ms    | phone sets its clock   | and laptop
             berkeley --clock 10:00:04,10:00:05,10:00:02,10:00:08 --crash mit@1s | meet at 10:00:05.666667 | 05.666666
             """)
+    @Tag("proof")
     void theAnswerKeepsToTheQuestion(String line, String shown, String hidden) {
         String answer = dsim("run " + line + " --brief").out();
 

@@ -8,6 +8,7 @@ import dsim.scenarios.run.ScenarioRun;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class ExtendedRunsTest {
 
     /// The oracle is the run with a fixed end.
     @Test
+    @Tag("proof")
     void areJudgedOnePeriodAfterTheirFirstSuccess() {
         Set<Status> seen = new TreeSet<>();
         for (int seed = 1; seed <= 20; seed++) {

@@ -9,7 +9,7 @@ import dsim.algorithms.lab.Lab;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.testkit.Shell;
-import dsim.testkit.Sample;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// them. The only exceptions are a refusal, and the [#EXCUSES]. To try more pairs, pass `-Dpairs=100`.
 class HealthyLabsLawTest {
 
-    private static final int PAIRS = Integer.getInteger("pairs", Sample.BEFORE_RELEASE.of(4, 1));
+    private static final int PAIRS = Integer.getInteger("pairs", 4);
     private static final int REFUSED = 2;
     private static final int VACUOUS = 5;
 
@@ -239,7 +239,7 @@ class HealthyLabsLawTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("labs")
+    @SampleOf(method = @MethodSource("labs"))
     void holdsForEachValueAndForRandomPairs(String lab) {
         List<String> singles = new ArrayList<>();
         List<String> pairs = new ArrayList<>();

@@ -130,6 +130,7 @@ class LabAnswersTest {
         cristian-lab     | faults=[{at: 0s, crash: server}]                         | 5 | too early
         chord-lab        | faults=[{at: 5s, crash: n9}]                             | 5 | start at 24
         """)
+    @Tag("proof")
     void namesTheCause(String scenario, String change, int exitCode, String cause) {
         Shell.Said said = Shell.in(directory).with("COLUMNS", "80").run("run", scenario, "--brief", "--set", change);
 
@@ -218,6 +219,7 @@ class LabAnswersTest {
 
     @ParameterizedTest
     @CsvSource({"peer1, 0", "client1, 0", "peer, 1", "client, 1", "seed, 1", "server, 1"})
+    @Tag("proof")
     void theFileHasToReachOnlyTheRunningDownloaders(String crashed, int exitCode) {
         run(
                 exitCode,
@@ -338,6 +340,7 @@ class LabAnswersTest {
         "400ms, 0, peer has crashed",
         "1s, 0, above the target"
     })
+    @Tag("proof")
     void bitcoinAnswersIfThePeerCrashes(String time, int exitCode, String fact) {
         String fault = "faults=[{at: " + time + ", crash: peer}]";
 

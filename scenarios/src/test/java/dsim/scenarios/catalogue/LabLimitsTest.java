@@ -72,6 +72,7 @@ class LabLimitsTest {
         "uppercase --answer-within 20s --service-time 19s, 22, pass",
         "uppercase --answer-within 20s --service-time 21s, 22, fail"
     })
+    @Tag("proof")
     void aLabWaitsForItsClientsUnlessTheUserSetsTheEnd(String arguments, int seconds, String verdict) {
         run(arguments).hasVerdict(verdict).prints(" " + seconds + ".000 s of virtual time");
     }

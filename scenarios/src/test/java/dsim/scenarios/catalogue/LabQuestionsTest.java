@@ -10,6 +10,7 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +161,7 @@ class LabQuestionsTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"labs", "otherAlgorithms"})
+    @SampleOf(method = @MethodSource({"labs", "otherAlgorithms"}))
     @Tag("proof")
     void aHarmlessRestartChangesNoVerdictOnALaterFault(Lab lab) {
         String plain = lab.command + " --until " + 5 * lab.length / 2 + "ms" + allChecks(lab);

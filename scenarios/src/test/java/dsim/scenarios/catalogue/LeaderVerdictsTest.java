@@ -119,6 +119,7 @@ class LeaderVerdictsTest {
         "bully-storm-then-calm, 80s",
         "gcd-connections-fail, 50s"
     })
+    @Tag("proof")
     void failIfTwoNodesLeadForGood(String scenario, String at) {
         PrintedRun run = PrintedRun.of(directory, 1, "run " + scenario + " --partition p2@" + at);
 

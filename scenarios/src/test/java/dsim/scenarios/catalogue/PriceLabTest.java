@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -72,6 +73,7 @@ class PriceLabTest {
 
     @ParameterizedTest
     @CsvSource({"100, false, 0", "101, true, 0", "255, true, 0", "257, true, 4"})
+    @Tag("proof")
     void namesTheLimitsThatItReaches(int pairs, boolean isCycleLimitReached, int beyond) throws IOException {
         String prices = IntStream.range(0, pairs)
                 .mapToObj(PriceTable::name)

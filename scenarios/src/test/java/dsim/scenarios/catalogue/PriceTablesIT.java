@@ -38,8 +38,8 @@ class PriceTablesIT {
     /// pairs.
     static Stream<Arguments> large() {
         return Stream.concat(
-                IntStream.range(16, 16 + Sample.BEFORE_RELEASE.of(48))
-                        .mapToObj(seed -> Arguments.of(List.of(4, 6, 12, 29, 45).get(seed % 5), seed)),
+                Sample.BEFORE_RELEASE.every(3, IntStream.range(16, 64).boxed()).stream()
+                        .map(seed -> Arguments.of(List.of(4, 6, 12, 29, 45).get(seed % 5), seed)),
                 Stream.of(Arguments.of(70, 1), Arguments.of(150, 14)));
     }
 
@@ -57,8 +57,8 @@ class PriceTablesIT {
         assertOneAnswer(currencies, seed);
     }
 
-    static IntStream hard() {
-        return IntStream.range(64, 64 + Sample.BEFORE_RELEASE.of(32));
+    static List<Integer> hard() {
+        return Sample.BEFORE_RELEASE.every(5, IntStream.range(64, 96).boxed());
     }
 
     @Tag("proof")

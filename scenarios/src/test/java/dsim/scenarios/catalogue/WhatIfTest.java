@@ -109,7 +109,7 @@ class WhatIfTest {
     @ParameterizedTest
     @MethodSource("allLabs")
     @Tag("proof")
-    void verdictAndAnswerAreAboutTheGoalWithMoreSeeds(Lab lab, String change) {
+    void verdictAndAnswerAreAboutTheGoal(Lab lab, String change) {
         assertAll(IntStream.rangeClosed(1, Sample.BEFORE_RELEASE.of(lab.seeds, 1))
                 .mapToObj(seed -> () -> compare(lab, change, seed)));
     }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
-import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ import tools.jackson.databind.ObjectMapper;
 @Tag("proof")
 class AlphaAgreementLawTest {
 
-    private static final int STUDENTS = Sample.BEFORE_RELEASE.of(40, 10);
+    private static final int STUDENTS = 40;
     private static final int SEEDS = 5;
     private static final int LINKS = 2;
     private static final long FIRST_SEED = 2001 + STUDENTS * SEEDS * Long.getLong("seed", 0);
@@ -42,6 +41,7 @@ class AlphaAgreementLawTest {
     /// The exact law needs no bootstrap. If that law were not fitted, the conclusion would be "untested".
     @ParameterizedTest
     @CsvSource({"0, 2000, 3", "-1, 10000, 2.5"})
+    @Tag("release")
     void studentsOfPreferentialAttachmentConfirmTheory(int attractiveness, int peers, double theory) {
         String study = "--rules preferential --attractiveness=" + attractiveness + " --sizes " + peers;
 
@@ -54,6 +54,7 @@ class AlphaAgreementLawTest {
     /// These joins overlap: a peer needs about 60 ms to make its links.
     @ParameterizedTest
     @CsvSource({"0, 3", "1, 3.5"})
+    @Tag("release")
     void studentsOfTheirOwnScenarioConfirmTheory(int attractiveness, double theory) throws IOException {
         writeScenario(attractiveness);
 
@@ -100,6 +101,7 @@ class AlphaAgreementLawTest {
     }
 
     @Test
+    @Tag("release")
     void studentsOfUniformAttachmentFindNoPowerLaw() {
         String study = "--rules uniform --sizes 1001";
 
@@ -108,9 +110,8 @@ class AlphaAgreementLawTest {
 
     /// The median of 1,000 other overlays stands for the true median.
     private void assertAgreement(String study, List<JsonNode> rows, String conclusion) {
-        double median = row(study + " --bootstrap 0", 1, Sample.BEFORE_RELEASE.of(1000))
-                .get("alphaMedian")
-                .asDouble();
+        double median =
+                row(study + " --bootstrap 0", 1, 1000).get("alphaMedian").asDouble();
         assertShare("interval", RIGHT_INTERVALS_MIN, rows, row -> contains(row, "alphaMedian", median));
         assertShare(
                 "conclusion",

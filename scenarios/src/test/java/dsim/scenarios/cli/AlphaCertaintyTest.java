@@ -91,6 +91,7 @@ class AlphaCertaintyTest {
 
     /// With 4 peers, preferential attachment has no exact law, so its cell is a dash.
     @Test
+    @Tag("proof")
     void theShownAlphaEqualsTheTableOfTheShortAnswer() {
         String study = "--rules top-half,uniform,preferential --attractiveness 0 --sizes 4,12,100 --seeds 1..5";
 
@@ -126,6 +127,7 @@ class AlphaCertaintyTest {
         "--attach preferential --set nodes.p.start.every=0ms, false, short tail",
         "'--attach preferential --crash p1,p2,p3,p4,p5@6s', false, short tail"
     })
+    @Tag("proof")
     void judgesTheChoicesOfPeersThatJoinInTurnAndStay(String changes, boolean hasExactLaw, String conclusion)
             throws IOException {
         Files.writeString(directory.resolve("s.yaml"), """

@@ -117,6 +117,7 @@ class AlphaReportTest {
     }
 
     @Test
+    @Tag("proof")
     void theDefaultShortAnswerPutsTheClaimBesideTheTopHalfAndLeavesOtherRulesToTheData() {
         String text = measure("--sizes 4,21,40,50 --seeds 1..5 --bootstrap 0 --brief");
 
@@ -163,7 +164,7 @@ class AlphaReportTest {
         assertThat(measure(arguments).lines()).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 80);
     }
 
-    @Tag("proof")
+    @Tag("release")
     @Test
     void printsAtMostSixtyLinesByDefault() {
         assertThat(measure("--details").lines()).hasSizeLessThanOrEqualTo(60);

@@ -51,6 +51,7 @@ class AnswerTest {
                 "list metrics",
                 "explain bully"
             })
+    @Tag("proof")
     void fitsATerminal(String command) {
         List<String> lines = brief(command, 80).lines().toList();
 

@@ -94,6 +94,7 @@ class ApiPageIT {
     }
 
     @Test
+    @Tag("release")
     void readsTheOverlayOfTheGossipLab() throws Exception {
         Shell.in(directory)
                 .run("export", "gossip", "--format", "scenario", "--out", "gossip.yaml")
@@ -102,13 +103,13 @@ class ApiPageIT {
             class Overlays {
                 public static void main(String[] args) throws Exception {
                     String text = java.nio.file.Files.readString(java.nio.file.Path.of(args[0]))
-                            .replace("count: 10", "count: 60").replace("every: 3s", "every: 100ms");
+                            .replace("count: 10", "count: 200").replace("every: 3s", "every: 100ms");
                     RunResult result = dsim.scenarios.run.ScenarioRun.of(dsim.scenarios.model.Scenario.parse(text));
                     System.out.println(graph(result).vertexSet().size() + " " + (alpha(result) > 1));
                 }
             """);
 
-        assertEquals("60 true", run(program, "gossip.yaml"));
+        assertEquals("200 true", run(program, "gossip.yaml"));
     }
 
     private static String source(String part) throws IOException {

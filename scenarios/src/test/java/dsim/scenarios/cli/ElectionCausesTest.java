@@ -66,6 +66,7 @@ class ElectionCausesTest {
     }
 
     @Test
+    @Tag("proof")
     void neverCallsTheReplacementOfACrashedLeaderAFalseAlarm() {
         for (int student = 4100950; student < 4100970; student++) {
             JsonNode elections = elections(

@@ -8,6 +8,7 @@ import com.google.common.collect.MoreCollectors;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,7 @@ class ElectionTheoryColumnsTest {
 
     @ParameterizedTest
     @CsvSource({"'4,8', false", "'16,17,18', true"})
+    @Tag("proof")
     void explainTheGrowthOnlyBesideItsColumn(String sizes, boolean hasColumn) {
         String report = Shell.in(directory)
                 .run("measure", "elections", "--sizes", sizes, "--seeds", "1", "--details")

@@ -175,6 +175,7 @@ class ElectionsUnderLossTest {
 
     @ParameterizedTest
     @CsvSource({"3, 60", "12, 240"})
+    @Tag("proof")
     void givesTheRingTimeForItsLap(int live, int millis) {
         JsonNode report = json("--loss 0%,100% --seeds 1 --sizes " + live);
 
@@ -248,6 +249,7 @@ class ElectionsUnderLossTest {
 
     @ParameterizedTest
     @CsvSource({"0, bully", "1, ring", "2, chang-roberts"})
+    @Tag("proof")
     void namesARunThatFailsOnlyBecauseOfTheLoss(int position, String algorithm) {
         String command = json("--loss 0%,20% --sizes 4 --seeds 1..10")
                 .get("next")

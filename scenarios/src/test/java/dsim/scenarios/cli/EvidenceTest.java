@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class EvidenceTest {
     }
 
     @Test
+    @Tag("proof")
     void ignoresTheListsOfDeadSeeds() {
         JsonNode run = JSON.readTree(dsim("run gossip-classroom --json --set faults=[{\"at\":70s,\"crash\":seed}]")
                 .out());

@@ -9,6 +9,7 @@ import com.google.common.base.Ticker;
 import dsim.scenarios.cli.option.Subcommands;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -143,7 +144,7 @@ class FileOptionsIT {
 
     /// Edits every file that the option has produced, also within a folder, and repeats the command.
     @ParameterizedTest
-    @MethodSource("outputs")
+    @SampleOf(method = @MethodSource("outputs"))
     void anEditedOutputSurvives(String command, String option) throws IOException {
         Path outputs = Files.createDirectory(directory.resolve("outputs"));
         String target = "outputs/result" + (option.equals("--svg") ? ".svg" : "")

@@ -7,6 +7,7 @@ import dsim.algorithms.lab.Lab;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ class InputRangeLawTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("labs")
+    @SampleOf(method = @MethodSource("labs"))
     void holdsInSimulationsLiveRunsAndReplays(Lab lab) {
         tryExtremes(lab, lab.inputs(), true);
     }

@@ -90,6 +90,7 @@ class InterruptionIT {
     }
 
     @Test
+    @Tag("release")
     void marksAStudyThatJudgesNothingAsInconclusive() throws IOException, InterruptedException {
         String sizes = IntStream.range(100, 400).mapToObj(Integer::toString).collect(Collectors.joining(","));
         Process process =

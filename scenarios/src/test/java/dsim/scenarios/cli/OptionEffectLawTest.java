@@ -10,6 +10,7 @@ import dsim.scenarios.cli.option.ChangeOptions;
 import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +127,7 @@ class OptionEffectLawTest {
     }
 
     @ParameterizedTest
-    @MethodSource("all")
+    @SampleOf(method = @MethodSource("all"))
     @Tag("proof")
     void takesEffectInARunASweepAndASavedRun(Use use) {
         JsonNode unchanged = json("run " + use.base() + " --seed 1 --out saved");
@@ -171,7 +172,7 @@ class OptionEffectLawTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("all")
+    @SampleOf(method = @MethodSource("all"))
     void everyInputTakesEffectLive(Use use) throws IOException {
         takesEffectInALiveRun(use);
     }

@@ -32,7 +32,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
-/// The two jars that users get. The profile `dist` adds classes to them, and runs these tests again.
+/// The two jars that users get. The profile `dist` adds classes to them, and only then runs these tests.
 @Tag("packaged")
 @Tag("dist")
 class PackagedJarsIT {

@@ -8,6 +8,7 @@ import com.google.common.collect.Multiset;
 import dsim.junit.SimTest;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class SameVerdictIT {
     /// The nodes decide after 2 s and send nothing. So a loss always misses, and a crashed node restarts too late to
     /// decide.
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @SampleOf(csv = @CsvSource(delimiter = '|', textBlock = """
         # nodes | decision | random faults | planned fault | hunt and grade | sweep and @SimTest
         2 | 1   | loss         | ''                                  | vacuous | vacuous
         2 | 1   | loss, pause  | ''                                  | pass    | pass
@@ -55,7 +56,7 @@ class SameVerdictIT {
         2 | 1   | crash        | ''                                  | vacuous | vacuous
         3 | 1   | crash        | ''                                  | vacuous | pass
         2 | {n} | loss         | ''                                  | fail    | fail
-        """)
+        """))
     @Tag("proof")
     void countsEachSeedAsItsSingleRun(
             int nodes, String decision, String kinds, String planned, String ofEvery, String ofHalf)

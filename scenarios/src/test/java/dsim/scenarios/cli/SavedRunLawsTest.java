@@ -15,7 +15,7 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.show.diagram.SpaceTimeRecorder;
 import dsim.scenarios.testkit.Shell;
-import dsim.testkit.Sample;
+import dsim.testkit.SampleOf;
 import dsim.trace.TraceEvent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,12 +63,8 @@ class SavedRunLawsTest {
         }
     }
 
-    static List<String> sampleOfSmallScenarios() {
-        return Sample.BEFORE_RELEASE.every(3, smallScenarios());
-    }
-
     @ParameterizedTest
-    @MethodSource("sampleOfSmallScenarios")
+    @SampleOf(method = @MethodSource("smallScenarios"))
     void holdFor(String scenario) {
         String whole = "run " + scenario + " --seed 11 --latency 3ms..9ms";
         JsonNode saved = json(whole + " --out saved");

@@ -10,6 +10,7 @@ import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.testkit.Shell;
 import dsim.scenarios.testkit.Shell.Said;
 import dsim.scenarios.yaml.Tree;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,19 +59,20 @@ class ShortOptionsTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @CsvSource({
-        "uppercase-datagram-lost, 3, lucky, server",
-        "gcd-greetings, 3, m, m1",
-        "gcd-birthday-election, 3, student, leader",
-        "arbitrage-bellman-ford, 3, detector, feed",
-        "chord-lab, 3, n, n1",
-        "bitcoin-lab --set nodes.client.params.height=5, 3, client, peer",
-        "gossip-lab, 3, peer, seed1",
-        "cristian-lab, 3, laptop, server",
-        "berkeley-lab, 3, sols, mit",
-        "ring-process-five-starts, 3, p, p2",
-        "torrent-server-against-peers, peer=3, peer, seed"
-    })
+    @SampleOf(
+            csv = @CsvSource({
+                "uppercase-datagram-lost, 3, lucky, server",
+                "gcd-greetings, 3, m, m1",
+                "gcd-birthday-election, 3, student, leader",
+                "arbitrage-bellman-ford, 3, detector, feed",
+                "chord-lab, 3, n, n1",
+                "bitcoin-lab --set nodes.client.params.height=5, 3, client, peer",
+                "gossip-lab, 3, peer, seed1",
+                "cristian-lab, 3, laptop, server",
+                "berkeley-lab, 3, sols, mit",
+                "ring-process-five-starts, 3, p, p2",
+                "torrent-server-against-peers, peer=3, peer, seed"
+            }))
     void eachOptionGivesTheDigestOfItsLongForm(String lab, String nodes, String group, String victim) {
         String run = lab + " --until 9s ";
         int own = json("run " + lab + " --set stop.max-events=1").path("faults").size();

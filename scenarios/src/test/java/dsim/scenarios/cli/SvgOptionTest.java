@@ -169,7 +169,7 @@ class SvgOptionTest {
                         "5");
     }
 
-    /// `-Dgolden.renew=true` updates the picture.
+    /// `-Pproofs -Dgolden.renew=true` updates the picture.
     @Test
     @Tag("proof")
     void writesThePictureOfTheReadme() throws Exception {
@@ -184,7 +184,7 @@ class SvgOptionTest {
         assertThat(Files.readString(Path.of("../README.md"))).contains("dsim " + command, "(reports/docs/alpha.svg)");
         assertThat(texts("alpha.svg")).contains("top-half: no power law (usual fit)", "α (logarithmic scale)", "3");
         assertThat(Files.readString(picture))
-                .as("-Dgolden.renew=true updates it")
+                .as("-Pproofs -Dgolden.renew=true updates it")
                 .isEqualTo(Files.readString(directory.resolve("alpha.svg")));
     }
 

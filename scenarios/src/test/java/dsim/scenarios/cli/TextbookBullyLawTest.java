@@ -164,6 +164,7 @@ class TextbookBullyLawTest {
         --crash p5@500ms                                           | p1 | 77
         --crash p1,p5,p10@500ms                                    | p2 | 61
         """)
+    @Tag("proof")
     void takesTheUsersCrash(String options, String starter, int messages) {
         JsonNode run = json("run " + LAB + options);
 

@@ -9,6 +9,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,7 @@ class TypedInputsTest {
         run bully-coordinator-collapses --starter 10 | p10 is down
         live run ring --starter 2 --crash p2@200ms --for 1500ms | p2 is down
         """)
+    @Tag("proof")
     void theAnswerNamesWhatHadNoEffect(String command, String named) {
         String answer = answer(command);
 

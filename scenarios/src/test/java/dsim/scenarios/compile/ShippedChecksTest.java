@@ -90,6 +90,7 @@ class ShippedChecksTest {
         arbitrage-skewed-clocks | 3b77a8ca8c334e3cd8c4c9c7859d646e
         torrent-seed-leaves     | cdbbeaa52b7c7a0538ea594e54abd51f
         """)
+    @Tag("proof")
     void drawsTheReleasedStorm(String name, String digest) {
         Scenario stormed = read(name, "seed=5", "chaos.storm=true").orThrow();
 

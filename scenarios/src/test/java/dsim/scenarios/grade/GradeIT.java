@@ -10,7 +10,6 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
-import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,13 +135,10 @@ class GradeIT {
     }
 
     @Test
+    @Tag("release")
     void namesTheVariationOfAnEndlessLoop() throws IOException {
         lab.write("s.yaml", READY + "nodes: {desk: {python: desk.py}, p: {python: ask.py, start: {at: 1s}}}");
-        lab.write(
-                "ann/desk.py",
-                DESK.replace(
-                        "'what?'",
-                        "[print('what?' * %d) for _ in iter(int, 1)]".formatted(Sample.BEFORE_RELEASE.of(400, 1))));
+        lab.write("ann/desk.py", DESK.replace("'what?'", "[print('what?' * 400) for _ in iter(int, 1)]"));
         lab.write("ann/ask.py", ASK);
 
         lab.dsim("grade s.yaml ann --seeds 1..4")

@@ -7,6 +7,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ class EarlierFilesTest {
         "bully-bug-old-leader --seeds 18..18, 1, hunt-bully-bug-old-leader-18",
         "raft-leader-crash --seeds 1 --set workload=, 5, hunt-raft-leader-crash-1-open"
     })
+    @Tag("proof")
     void takesTheFirstNameThatIsFreeOrHasTheSameScenario(
             String arguments, int exitCode, String name, @TempDir Path directory) throws IOException {
         Shell shell = Shell.in(directory);

@@ -2,6 +2,7 @@ package dsim.scenarios.hunt;
 
 import com.google.common.collect.Iterables;
 import dsim.scenarios.testkit.PythonLab;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -22,7 +23,12 @@ class ExercisesIT {
     @TempDir
     Path directory;
 
+    /// A sample leaves out the election, because `DocsTest` runs the same hunt from `hunt.md`.
     static Stream<Arguments> exercises() {
+        return allExercises().skip(Sample.BEFORE_RELEASE.of(0, 1));
+    }
+
+    private static Stream<Arguments> allExercises() {
         return Stream.of(
                 Arguments.of(
                         "bully",

@@ -11,6 +11,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Commands;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,17 +49,19 @@ class KeptFaultsLawTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "bully-bug-old-leader",
-                "bully-bug-no-repeat",
-                "raft-bug-lost-vote",
-                "bully-leader-crash --loss 30%",
-                "bully-coordinator-collapses --loss 20%",
-                "chang-roberts-all-start --loss 5%",
-                "ring-leader-crash --loss 10%",
-                "bully-bug-old-leader --seeds 18..18 --no-shrink"
-            })
+    @SampleOf(
+            values =
+                    @ValueSource(
+                            strings = {
+                                "bully-bug-old-leader",
+                                "bully-bug-no-repeat",
+                                "raft-bug-lost-vote",
+                                "bully-leader-crash --loss 30%",
+                                "bully-coordinator-collapses --loss 20%",
+                                "chang-roberts-all-start --loss 5%",
+                                "ring-leader-crash --loss 10%",
+                                "bully-bug-old-leader --seeds 18..18 --no-shrink"
+                            }))
     @Tag("proof")
     void holdsFor(String arguments) throws IOException {
         String answer = hunt(arguments);

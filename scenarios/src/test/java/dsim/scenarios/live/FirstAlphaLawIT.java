@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -42,14 +43,15 @@ class FirstAlphaLawIT {
 
     @Tag("proof")
     @ParameterizedTest
-    @CsvSource({
-        "top-half, 10",
-        "top-half, 21",
-        "top-half, 200",
-        "preferential, 4",
-        "preferential, 21",
-        "preferential, 200"
-    })
+    @SampleOf(
+            csv = @CsvSource({
+                "top-half, 10",
+                "top-half, 21",
+                "top-half, 200",
+                "preferential, 4",
+                "preferential, 21",
+                "preferential, 200"
+            }))
     void holdsForOtherSizes(String rule, int peers) throws IOException {
         assertLaw(rule, peers);
     }

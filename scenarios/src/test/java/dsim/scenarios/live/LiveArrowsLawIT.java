@@ -12,6 +12,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +63,7 @@ class LiveArrowsLawIT {
 
     /// The law holds wherever a run is stopped, so a busy machine only makes the run shorter.
     @ParameterizedTest
-    @MethodSource("labs")
+    @SampleOf(method = @MethodSource("labs"))
     void holdsForEveryLab(String lab) throws IOException {
         run("live run " + lab + " --as-planned --for 8s --record run.rec --html live.html");
 

@@ -151,6 +151,7 @@ class LiveBullyIT {
         "smallest, 10, is the new coordinator, 10/3333333",
         "smallest, 300, follows 199/2222222, 199/2222222"
     })
+    @Tag("proof")
     void adoptsTheOrderOfItsGroup(String order, int days, String event, String leader) {
         Shell shell = Shell.in(directory);
         try (Running gcd = shell.start("serve", "gcd", "--port", "0");

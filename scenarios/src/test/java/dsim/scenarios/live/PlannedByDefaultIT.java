@@ -6,6 +6,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ class PlannedByDefaultIT {
             at: 200ms, wait-for-send: 100ms, crash: leader | --as-planned       | 2
             at: 200ms, crash: p1      | --as-planned=false --crash p2@100ms     | 2
             """)
+    @Tag("proof")
     void endsWithTheExitCodeOfItsPlan(String fault, String options, int exitCode, @TempDir Path directory)
             throws IOException {
         Files.writeString(directory.resolve("deaf.yaml"), """

@@ -7,6 +7,7 @@ import dsim.scenarios.testkit.Addresses;
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,11 +46,12 @@ class SeveralProcessesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "bully-leader-crash --nodes 3 --probe-every 100ms --answer-within 500ms --coordinator-within 1s, p2, learns that %s leads",
-        "ring-leader-crash --nodes 3 --probe-every 100ms --answer-within 200ms --coordinator-within 1s, p2, learns that %s leads",
-        "gcd-leader-crash --nodes 3, 'p2,g', follows %s"
-    })
+    @SampleOf(
+            csv = @CsvSource({
+                "bully-leader-crash --nodes 3 --probe-every 100ms --answer-within 500ms --coordinator-within 1s, p2, learns that %s leads",
+                "ring-leader-crash --nodes 3 --probe-every 100ms --answer-within 200ms --coordinator-within 1s, p2, learns that %s leads",
+                "gcd-leader-crash --nodes 3, 'p2,g', follows %s"
+            }))
     void electTheHighestRunningNode(String scenario, String lasting, String leads) throws Exception {
         Addresses.write(directory, ("p1,p3," + lasting).split(",", -1));
         try (Running middle = Shell.in(directory).start(only(lasting, scenario + " --record p2.rec"))) {

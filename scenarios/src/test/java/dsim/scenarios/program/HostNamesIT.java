@@ -8,6 +8,7 @@ import dsim.scenarios.testkit.Loopback;
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -122,15 +123,17 @@ class HostNamesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "arbitrage SERVER",
-                "bully --gcd SERVER",
-                "chord-get SERVER key",
-                "cristian SERVER",
-                "gcd SERVER",
-                "uppercase SERVER text"
-            })
+    @SampleOf(
+            values =
+                    @ValueSource(
+                            strings = {
+                                "arbitrage SERVER",
+                                "bully --gcd SERVER",
+                                "chord-get SERVER key",
+                                "cristian SERVER",
+                                "gcd SERVER",
+                                "uppercase SERVER text"
+                            }))
     void areUnreachableIfUnknown(String command) throws IOException, InterruptedException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
         String line = "live " + command.replace("SERVER", "unknown.test:1") + " --for 100ms";

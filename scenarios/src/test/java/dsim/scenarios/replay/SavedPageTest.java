@@ -11,11 +11,10 @@ import dsim.algorithms.lab.Lab;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.testkit.Commands;
-import dsim.scenarios.testkit.LabScenarios;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import dsim.scenarios.yaml.ResourceLoader;
-import dsim.testkit.Sample;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -86,13 +85,9 @@ class SavedPageTest {
         assertLaw(exercise, "saved");
     }
 
-    static List<String> sampleOfLabs() {
-        return Sample.BEFORE_RELEASE.every(3, LabScenarios.all());
-    }
-
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("sampleOfLabs")
+    @SampleOf(method = @MethodSource("dsim.scenarios.testkit.LabScenarios#all"))
     void givesTheRunsOfItsFolderInEachLab(String scenario) throws IOException {
         Lab lab = Labs.withScenario(scenario).orElseThrow();
         write("prices.csv", "0,USD,EUR,0.9\n0,EUR,GBP,0.9\n0,GBP,USD,1.3\n");

@@ -12,6 +12,7 @@ import dsim.scenarios.compile.Changes;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.testkit.Commands;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,15 +66,17 @@ class FairChangeLawsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "nodes: {p: {run: bully, count: 3}}, chaos: {}",
-                "nodes: {p: {run: bully, count: 3}}, chaos: {storm: true, kinds: [crash, loss]}",
-                "nodes: {p: {run: bully, count: 3}}, chaos: {storm: true, edition: 1}",
-                "nodes: {p: {run: bully, count: 3}, late: {run: bully, start: 7s}}, chaos: {storm: true}",
-                "nodes: {p: {run: raft, count: 3}}, chaos: {storm: true}",
-                "nodes: {p: {run: bully, count: 3}}, chaos: {}, faults: [{at: 1s, crash: p3}, {at: 9s, restart: last-crashed}]"
-            })
+    @SampleOf(
+            values =
+                    @ValueSource(
+                            strings = {
+                                "nodes: {p: {run: bully, count: 3}}, chaos: {}",
+                                "nodes: {p: {run: bully, count: 3}}, chaos: {storm: true, kinds: [crash, loss]}",
+                                "nodes: {p: {run: bully, count: 3}}, chaos: {storm: true, edition: 1}",
+                                "nodes: {p: {run: bully, count: 3}, late: {run: bully, start: 7s}}, chaos: {storm: true}",
+                                "nodes: {p: {run: raft, count: 3}}, chaos: {storm: true}",
+                                "nodes: {p: {run: bully, count: 3}}, chaos: {}, faults: [{at: 1s, crash: p3}, {at: 9s, restart: last-crashed}]"
+                            }))
     @Tag("proof")
     void anAddedFaultLeavesThePastUnchanged(String system) throws IOException {
         Files.writeString(directory.resolve("own.yaml"), "{stop: {at: 12s}, " + system + "}");

@@ -15,6 +15,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Commands;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +99,7 @@ class WhatIfLawsTest {
     /// lab.
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
+    @SampleOf(method = @MethodSource("dsim.scenarios.testkit.LabScenarios#all"))
     void twoStepsEqualOneStepInEveryLab(String lab) throws IOException {
         Group group = Collections.max(scenario(lab).groups().reverse(), Comparator.comparingInt(Group::size));
         String node = group.count().isPresent() ? group.addresses().getFirst().host() : group.name();
@@ -169,6 +170,7 @@ class WhatIfLawsTest {
                 "ring-leader-crash --loss 2%",
                 "bully-leader-crash --set chaos.kinds=[crash]"
             })
+    @Tag("proof")
     void aHarmlessFaultChangesNoComparedCount(String scenario) {
         dsim().run("run " + scenario + " --set measure=[election.messages] --out saved");
 

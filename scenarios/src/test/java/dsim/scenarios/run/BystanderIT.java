@@ -11,7 +11,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.yaml.ResourceLoader;
-import dsim.testkit.Sample;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,12 +63,8 @@ class BystanderIT {
         return events;
     }
 
-    static List<String> sampleOfWithConnections() {
-        return Sample.BEFORE_RELEASE.every(3, withConnections());
-    }
-
     @ParameterizedTest
-    @MethodSource("sampleOfWithConnections")
+    @SampleOf(method = @MethodSource("withConnections"))
     void changesNoEvent(String name, @TempDir Path directory) throws IOException {
         PythonLab.assumePython();
         new PythonLab(directory).write("idle.py", "s = socket.create_server(('', 9)); input()");

@@ -13,7 +13,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.testkit.SmallerInputs;
-import dsim.testkit.Sample;
+import dsim.testkit.SampleOf;
 import dsim.trace.Digest;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -70,12 +70,8 @@ class EventFilterLawTest {
         assertLaw(small("arbitrage-slow-line", "faults=[{at: 8s, partition: [[detector], [market]]}]", "stop.at=40s"));
     }
 
-    static List<String> sampleOfShipped() {
-        return Sample.BEFORE_RELEASE.every(3, shipped());
-    }
-
     @ParameterizedTest
-    @MethodSource("sampleOfShipped")
+    @SampleOf(method = @MethodSource("shipped"))
     @Tag("proof")
     void holdsForEveryScenarioAlsoInAStorm(String name) {
         assertLaw(small(name));

@@ -12,10 +12,9 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.show.diagram.SpaceTimeRecorder;
-import dsim.testkit.Sample;
+import dsim.testkit.SampleOf;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
-import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,13 +59,9 @@ class MessageBalanceTest {
                 .orElseThrow();
     }
 
-    static List<String> sampleOfScenarios() {
-        return Sample.BEFORE_RELEASE.every(3, scenarios());
-    }
-
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("sampleOfScenarios")
+    @SampleOf(method = @MethodSource("scenarios"))
     void holdsInShippedScenarios(String name) {
         Ledger ledger = new Ledger();
 

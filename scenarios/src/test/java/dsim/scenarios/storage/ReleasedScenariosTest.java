@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,10 +35,7 @@ class ReleasedScenariosTest {
     private static final Path RELEASE = Path.of("src/test/resources/releases/f74f4d45");
     private static final String CORRECTED = "corrected-digests.properties";
 
-    /// The basic tests run the scenarios with at most this many events.
-    private static final int SMALL_EVENTS = 15_000;
-
-    private static List<Named<Map<?, ?>>> released() throws IOException, BrokenRecordException {
+    static List<Named<Map<?, ?>>> released() throws IOException, BrokenRecordException {
         List<Named<Map<?, ?>>> all = new ArrayList<>();
         for (String line : Files.readAllLines(RELEASE.resolve("results.jsonl"))) {
             Map<?, ?> stored = JsonReader.object(line);
@@ -49,36 +45,10 @@ class ReleasedScenariosTest {
         return all;
     }
 
-    static Stream<Named<Map<?, ?>>> small() throws IOException, BrokenRecordException {
-        return released().stream().filter(each -> isSmall(each.getName(), each.getPayload()));
-    }
-
-    static Stream<Named<Map<?, ?>>> large() throws IOException, BrokenRecordException {
-        return released().stream().filter(each -> !isSmall(each.getName(), each.getPayload()));
-    }
-
-    /// Bitcoin's scenarios have few events, but they first load or mine their blocks.
-    private static boolean isSmall(String name, Map<?, ?> stored) {
-        return stored.get("events") instanceof Number events
-                && events.longValue() <= SMALL_EVENTS
-                && !name.startsWith("bitcoin");
-    }
-
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("small")
+    @ParameterizedTest
+    @MethodSource("released")
     @Tag("proof")
-    void smallOnesChangeOnlyByADeclaredCorrection(Map<?, ?> stored) throws IOException, BrokenRecordException {
-        assertChangesAreDeclared(stored);
-    }
-
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("large")
-    @Tag("proof")
-    void largeOnesChangeOnlyByADeclaredCorrection(Map<?, ?> stored) throws IOException, BrokenRecordException {
-        assertChangesAreDeclared(stored);
-    }
-
-    private static void assertChangesAreDeclared(Map<?, ?> stored) throws IOException, BrokenRecordException {
+    void changeOnlyByADeclaredCorrection(Map<?, ?> stored) throws IOException, BrokenRecordException {
         String name = JsonReader.text(stored, "scenario");
         if (name.startsWith("bitcoin") && !name.equals("bitcoin-side-branch")) {
             MainNetwork.blocks();

@@ -357,6 +357,7 @@ class EventQueueTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("proof")
     void sortsSimultaneousEventsInSubquadraticTime(KnownBits known) {
         Pair pair = new Pair(100_000, known, rng(Seed.of(1)));
         for (int i = 0; i < 100_000; i++) {

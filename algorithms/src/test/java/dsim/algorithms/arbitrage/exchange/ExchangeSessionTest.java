@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +65,7 @@ class ExchangeSessionTest implements ExchangeSession.Listener {
     /// Kraken bans about 150 connections in ten minutes.
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 31})
+    @Tag("proof")
     void staysBelowTheLimitOfConnections(int secondsUntilDrop) {
         int connections = 0;
         while (context.uptime().toMinutes() < 10) {

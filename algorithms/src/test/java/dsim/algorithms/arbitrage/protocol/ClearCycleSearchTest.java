@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The oracle keeps nothing between two quotes: it computes all errors again, and runs Bellman–Ford.
@@ -21,6 +22,7 @@ class ClearCycleSearchTest {
     private static final int CURRENCIES = 7;
 
     @Test
+    @Tag("proof")
     void findsWhatASearchFromScratchFinds() {
         int found = 0;
         int searches = 0;

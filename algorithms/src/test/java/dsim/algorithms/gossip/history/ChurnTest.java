@@ -15,6 +15,7 @@ import dsim.random.Seed;
 import dsim.random.StreamKey;
 import dsim.testkit.SeededTest;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Peers come and go, then calm: without loss, everything that is said of the network is true again, but what seeds list of lives
@@ -28,6 +29,7 @@ class ChurnTest {
     private static final Duration SETTLING = PERIOD.multipliedBy(3).plusSeconds(2 + 5 + 8);
 
     @SeededTest(seeds = 15)
+    @Tag("proof")
     void leavesCorrectListsAtRest(Seed seed) {
         Rng rng = new Rng(StreamKey.of(seed, "churn"));
         boolean isReconnecting = rng.chance(0.5);

@@ -15,6 +15,7 @@ import dsim.reports.stats.Tally;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,6 +45,7 @@ class HalfGraphTest {
 
     @ParameterizedTest
     @MethodSource("sizes")
+    @Tag("proof")
     void resultsIfNewcomersCountThemselves(int n) {
         Classroom classroom = new Classroom(Seed.of(n), 3, n);
         Overlay overlay = classroom.overlay();
@@ -59,6 +61,7 @@ class HalfGraphTest {
 
     @ParameterizedTest
     @MethodSource("sizes")
+    @Tag("proof")
     void resultsIfNewcomersDoNotCountThemselves(int n) {
         Classroom classroom = new Classroom(Seed.of(n), 3, n);
         Overlay overlay = classroom.overlay();

@@ -22,6 +22,7 @@ import org.jgrapht.alg.shortestpath.GraphMeasurer;
 import org.jgrapht.graph.AsSubgraph;
 import org.jgrapht.graph.DefaultEdge;
 import org.jgrapht.graph.SimpleGraph;
+import org.junit.jupiter.api.Tag;
 
 /** Components, diameters and degrees as JGraphT finds them. */
 class OverlayPathsTest {
@@ -61,6 +62,7 @@ class OverlayPathsTest {
     }
 
     @SeededTest(seeds = 60)
+    @Tag("proof")
     void matchTheResultsOfJGraphT(Seed seed) {
         draw(seed);
 

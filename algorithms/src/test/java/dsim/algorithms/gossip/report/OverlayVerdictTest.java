@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class OverlayVerdictTest {
 
     @Test
-    @Tag("proof")
+    @Tag("release")
     void judgesDegreesLikeTheFullStudy() {
         Random random = new Random(1);
         for (int overlay = 0; overlay < 40; overlay++) {

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,6 +100,7 @@ class ConclusionTest {
         "TOO_FEW, rrrrr, DRAWN_LINKS",
         "GROWING, sssss, GROWING"
     })
+    @Tag("proof")
     void allowsForAPowerLawInTheNumbersOfLinks(Preference.Kind kind, String voters, Conclusion expected) {
         Choices choices = SimulatedRule.BY_DEGREE_PARETO_LINKS.choices(5, 50, new Random(1));
         Preference preference = new Preference(kind, choices, Optional.of(new ChoiceFit(choices)));

@@ -28,6 +28,7 @@ import dsim.testkit.SeededTest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Small swarms of any kind: everybody gets the file, and never earlier than the bandwidths allow. */
 class SwarmTest {
@@ -35,6 +36,7 @@ class SwarmTest {
     private static final long UP = 1_000_000;
 
     @SeededTest(seeds = 40)
+    @Tag("proof")
     void distributesTheFileToAllPeers(Seed seed) {
         Rng random = new Rng(StreamKey.of(seed, "swarm"));
         int peers = 1 + random.below(12);

@@ -20,6 +20,7 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.show.diagram.DrawnRun;
 import dsim.scenarios.show.playground.PlaygroundPage;
 import dsim.scenarios.yaml.Tree;
+import dsim.testkit.Sample;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -120,7 +121,7 @@ class BrowserIT {
                 .orElseThrow(() -> new AssertionError("no simulator for browsers: the output of the build says why"));
         ScenarioReader reader = new ScenarioReader(registry);
         Map<String, String> texts = new LinkedHashMap<>();
-        for (String name : registry.scenarios().names()) {
+        for (String name : Sample.BEFORE_RELEASE.every(3, registry.scenarios().names())) {
             String text = smaller(registry, name);
             texts.put(name, text);
             RunResult run = ScenarioRun.of(reader.read(name + ".yaml", text).orThrow());

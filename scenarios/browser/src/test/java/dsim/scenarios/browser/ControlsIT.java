@@ -3,6 +3,7 @@ package dsim.scenarios.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.testkit.SampleOf;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +54,7 @@ class ControlsIT extends WithVisitor {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"uppercase", "bully", "cristian", "berkeley", "ring"})
+    @SampleOf(values = @ValueSource(strings = {"uppercase", "bully", "cristian", "berkeley", "ring"}))
     void eachChapterOfAPlayingLabLiesLaterUntilTheEnd(String lab) throws Exception {
         open(lab);
         setPlaying(true);
@@ -108,7 +109,7 @@ class ControlsIT extends WithVisitor {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bully", "cristian", "berkeley", "ring"})
+    @SampleOf(values = @ValueSource(strings = {"bully", "cristian", "berkeley", "ring"}))
     void aNodeCanBeClickedBesideASketch(String lab) throws Exception {
         open(lab);
         while (visitor.read("!drawn().sketch").equals("true")) {

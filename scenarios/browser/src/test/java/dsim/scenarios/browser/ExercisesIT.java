@@ -9,6 +9,7 @@ import com.google.common.base.Splitter;
 import dsim.algorithms.lab.Input;
 import dsim.algorithms.lab.Lab;
 import dsim.scenarios.registry.Labs;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ class ExercisesIT extends WithVisitor {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @SampleOf(csv = @CsvSource(delimiter = '|', textBlock = """
         uppercase-datagram-lost | --text hello --transport tcp --answer-within 1s --service-time 50ms --latency 20ms | HELLO
         gcd-greetings | --nodes m=5 --answer-within 2s --dialect f24 --crash m1@500ms --latency 20ms | m1
         gcd-birthday-election | --identity 40,1234567;3,7654321 --nodes 8 --order largest --answer-within 2s --crash leader@5s | 1234567
@@ -72,7 +73,7 @@ class ExercisesIT extends WithVisitor {
         bully-coordinator-collapses | --ids 0,1,2,3,4,5,6,7 --starter 4 | p6 leads
         ring-process-five-starts | --ids 3,32,5 --starter 5 --order smallest | p3
         torrent-server-against-peers | --size 1MiB --nodes peer=3;client=3 --piece 256KiB --slots 2 --selection random | 3 of 3 peers
-        """)
+        """))
     void aLabGivesTheReportOfTheCommandLine(String scenario, String options, String result)
             throws IOException, InterruptedException {
         openLab(scenario);
@@ -164,10 +165,10 @@ class ExercisesIT extends WithVisitor {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @SampleOf(csv = @CsvSource(delimiter = '|', textBlock = """
         berkeley-lab             | --clock | 3:00,3:25,2:50 | {at: 5s, crash: mit}
         ring-process-five-starts | --crash | p8@500ms       | {at: 1010ms, crash: p7}
-        """)
+        """))
     void aFaultCanBeAddedToAnExercise(String scenario, String option, String value, String fault)
             throws IOException, InterruptedException {
         openLab(scenario);

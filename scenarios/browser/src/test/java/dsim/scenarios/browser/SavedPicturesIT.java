@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.testkit.SampleOf;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,15 +29,17 @@ class SavedPicturesIT extends WithVisitor {
         })""";
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "measure elections --sizes 4,8",
-                "measure alpha --sizes 4,21 --bootstrap 40",
-                "sweep bully-leader-crash --vary nodes.p.count=4,8 --seeds 1..10",
-                "run bully-leader-crash",
-                "run arbitrage",
-                "run bitcoin --height 151 --tx 4"
-            })
+    @SampleOf(
+            values =
+                    @ValueSource(
+                            strings = {
+                                "measure elections --sizes 4,8",
+                                "measure alpha --sizes 4,21 --bootstrap 40",
+                                "sweep bully-leader-crash --vary nodes.p.count=4,8 --seeds 1..10",
+                                "run bully-leader-crash",
+                                "run arbitrage",
+                                "run bitcoin --height 151 --tx 4"
+                            }))
     void everyChartFitsAPhoneAndIsSavedWhole(String command) throws IOException, InterruptedException {
         visitor.open(command);
         visitor.all("body > details > summary").forEach(WebElement::click);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.base.Splitter;
 import com.google.common.base.Ticker;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,23 +100,14 @@ class ExploreCommandTest {
                 .orElse("");
     }
 
-    @Tag("release")
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        arbitrage | 1,549
-        bully | 14,737
-        raft | 24,547
-        """)
-    void completesBoundTwoForTheSlowestAlgorithms(String name, String runs) throws IOException {
-        completesBoundTwoForEachShippedAlgorithm(name, runs);
-    }
-
     @Tag("proof")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @SampleOf(csv = @CsvSource(delimiter = '|', textBlock = """
+        arbitrage | 1,549
         berkeley | 1,807
         berkeley-lab | 26
         bitcoin | 1,031
+        bully | 14,737
         chang-roberts | 317
         chord | 341
         chord-clients | 75
@@ -127,11 +119,12 @@ class ExploreCommandTest {
         gossip | 871
         gossip-census | 1,063
         gossip-lab | 1,111
+        raft | 24,547
         ring | 2,600
         torrent | 1,936
         torrent-client | 1,519
         uppercase | 235
-        """)
+        """))
     void completesBoundTwoForEachShippedAlgorithm(String name, String runs) throws IOException {
         exploreShipped(name, documentedOptions(name))
                 .assertSays(0, "no failure in " + runs + " runs; bound 2 is complete");

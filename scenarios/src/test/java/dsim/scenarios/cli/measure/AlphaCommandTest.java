@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
-import dsim.testkit.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,6 +146,7 @@ class AlphaCommandTest {
     }
 
     @Test
+    @Tag("proof")
     void writesTheSameFilesForAnyNumberOfJobs() throws IOException {
         String[] study = {"--sizes", "4,40", "--seeds", "1..2", "--bootstrap", "20", "--jobs"};
         String one = measure(join(study, "1", "--html", "one.html")).out();
@@ -234,12 +234,11 @@ class AlphaCommandTest {
     }
 
     @Test
-    @Tag("proof")
+    @Tag("release")
     void settlesWithMoreSeeds() {
         String[] study = {"--sizes", "4,10,21,30,100,1001", "--bootstrap", "0", "--seeds"};
         JsonNode few = json(join(study, "1..30")).get("overlays");
-        JsonNode many =
-                json(join(study, "1.." + Sample.BEFORE_RELEASE.of(300, 100))).get("overlays");
+        JsonNode many = json(join(study, "1..300")).get("overlays");
 
         for (int i = 0; i < few.size(); i++) {
             JsonNode row = few.get(i);
@@ -315,6 +314,7 @@ class AlphaCommandTest {
 
     /** The degrees of 200 peers. With 100 samples they pass for a power law, and with 1,000 samples they do not. */
     @Test
+    @Tag("proof")
     void testsAFileAsPowerlawDoes() throws IOException {
         Files.writeString(
                 directory.resolve("degrees.csv"),

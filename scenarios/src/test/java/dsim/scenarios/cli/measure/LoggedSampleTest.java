@@ -153,7 +153,7 @@ class LoggedSampleTest {
 
     /// Each line alone is within the limit of a watch rule.
     @Test
-    @Tag("proof")
+    @Tag("release")
     void refusesAPatternThatIsSlowOnManyLines() throws IOException {
         String log = ("a".repeat(250) + "~").repeat(5000);
 

@@ -57,7 +57,7 @@ class NextStudyIT {
     }
 
     @Test
-    @Tag("proof")
+    @Tag("release")
     void peersThatChangeTheirLinksForEverGetTheAdviceOnlyOnce() throws IOException {
         peers("time.sleep(1)", "while True: time.sleep(5); print('add', random.randint(1, 12))");
 

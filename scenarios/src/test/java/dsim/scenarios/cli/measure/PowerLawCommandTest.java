@@ -178,6 +178,7 @@ class PowerLawCommandTest {
     }
 
     @Test
+    @Tag("proof")
     void writesAReportAndItsData() throws IOException {
         write("some.txt", zeta());
         String[] command = {"measure", "powerlaw", "some.txt", "--counts", "--bootstrap", "0", "--html", "page.html"};

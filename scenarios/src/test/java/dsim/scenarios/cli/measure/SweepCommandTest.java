@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -130,6 +131,7 @@ class SweepCommandTest {
     }
 
     @Test
+    @Tag("proof")
     void resumesAfterItWasKilled() throws IOException {
         String undisturbed = sweep("--csv", "runs.csv").out();
         Path journal = directory.resolve("dsim-sweeps/own.jsonl");
@@ -240,6 +242,7 @@ class SweepCommandTest {
     }
 
     @Test
+    @Tag("proof")
     void stopsAPointAtTheTargetWidth() {
         String[] command = {
             "sweep",

@@ -10,7 +10,7 @@ import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.testkit.Shell;
-import dsim.testkit.Sample;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -328,13 +328,9 @@ class RunCommandTest {
         return AlgorithmRegistry.ofClassPath().scenarios().names().stream();
     }
 
-    static List<String> sampleOfScenarios() {
-        return Sample.BEFORE_RELEASE.every(3, scenarios());
-    }
-
     /** The first 10 s: some logs have a million lines. */
     @ParameterizedTest
-    @MethodSource("sampleOfScenarios")
+    @SampleOf(method = @MethodSource("scenarios"))
     @Tag("proof")
     void limitsLinesTo100Columns(String scenario) {
         Shell.Said said =

@@ -221,6 +221,7 @@ class CauseSearchTest {
         "'raft-leader-crash --crash n1,n2,n3@1s', a majority of the nodes is up and connected",
         "'raft-leader-crash --partition n1,n2@1s --crash n3@1s', a majority of the nodes is up and connected"
     })
+    @Tag("proof")
     void namesOnlyAnAssumptionThatACauseBreaks(String question, String assumption) {
         assertEquals(
                 assumption,

@@ -244,6 +244,7 @@ class StudentMistakesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"mutex", "token-ring", "echo-wave", "stop-and-wait"})
+    @Tag("proof")
     void theRightVersionIsNeverBlamed(String protocol) throws IOException {
         assertNeverFails(protocol, 30 * HUNTS, "");
     }

@@ -189,6 +189,7 @@ class WholeCostTest {
     }
 
     @Test
+    @Tag("proof")
     void countsALoneAnnouncementAfterACrash() throws IOException {
         write(HEIR, 5, "BEAT", "faults: [{at: 3s, crash: leader}]");
 
@@ -196,6 +197,7 @@ class WholeCostTest {
     }
 
     @Test
+    @Tag("proof")
     void doubtsALoneAnnouncementAfterANewType() throws IOException {
         write(HEIR, 5, "VOTE", "faults: [{at: 3s, crash: leader}]");
 

@@ -12,6 +12,7 @@ import dsim.scenarios.run.report.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class FinishedElectionIT {
         a follower never exits          | 1:2 99    | 1:2 2 | FAIL    |    | 28 s
         the programs exit in dispute    | 1:1 2     | 1:2 2 | FAIL    |    | 28 s
         """)
+    @Tag("proof")
     void namesTheWinnerAndTellsRealGaps(
             String name, String first, String second, Status verdict, String winner, String gap) throws IOException {
         ProgramLab lab = new ProgramLab(directory).with("node.py", SCRIPTED);

@@ -44,6 +44,7 @@ class FirstIdTest {
 
     @ParameterizedTest
     @CsvSource({"x0999x3, p4", "x3x0, p1", "x4, p4", "x4x3, p3", "x3x4, p4", "x0x4, p4", "x3 {n}, p3", "x3 {n-1}, p4"})
+    @Tag("proof")
     void namesTheLeaderOnceTheFirstIdIsKnown(String arguments, String leader) throws IOException {
         JsonNode run = run(arguments, "expect: [{finally: leader-agreed}, {always: at-most-one-leader}]");
 
@@ -99,6 +100,7 @@ class FirstIdTest {
             x0x0x4 | faults: [{at: 500ms, crash: leader}]
             x3x0x2 | faults: [{at: 500ms, crash: p1}], expect: [{finally: leader-agreed}]
             """)
+    @Tag("proof")
     void takesNoZeroForALeaderThatThePrinterCannotKnow(String script, String rest) throws IOException {
         JsonNode run = run(script, rest.replace("], ", "]\n"));
 

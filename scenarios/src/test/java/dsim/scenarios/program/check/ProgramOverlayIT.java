@@ -200,6 +200,7 @@ class ProgramOverlayIT {
     }
 
     @Test
+    @Tag("proof")
     void theStudyIgnoresTheChoicesIfLinksLeadToAServer() throws IOException {
         peers(
                 14,

@@ -89,6 +89,7 @@ class VerdictTableIT {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("release")
     void tellsRightFromWrong(Row row) throws IOException {
         assertOutcome(Status.PASS, run(row, false));
         VerdictTableTest.assertFound(row, Column.WHEN, run(row, true));

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -138,6 +139,7 @@ class DurableDiskTest {
     }
 
     @Test
+    @Tag("proof")
     void aLargeLogLosesOnlyTheWriteWhoseSyncWasRunning(@TempDir Path directory) throws IOException {
         Trial trial = node -> {
             try (RandomAccessFile log = new RandomAccessFile(node.file.toFile(), "rw")) {

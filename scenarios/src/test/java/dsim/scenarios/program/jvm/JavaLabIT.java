@@ -56,6 +56,7 @@ class JavaLabIT {
     }
 
     @Test
+    @Tag("release")
     void hasADefectThatHuntFinds() throws IOException {
         lab.dsim("hunt lab/chaos.yaml --seeds 1..2 --no-shrink").assertSays(1, "knows no leader");
 

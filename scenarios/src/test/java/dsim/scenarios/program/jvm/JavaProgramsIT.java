@@ -212,6 +212,7 @@ class JavaProgramsIT {
     }
 
     @Test
+    @Tag("release")
     void reportsAHangWithItsLine() throws IOException {
         Shell.Said said = lab.runMain("""
                 class Tree { long size(int depth) {

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// dsim's gRPC, with grpcio as its oracle. Beside each file of probes is the output that it has with grpcio, so the
-/// simulator is tested on every machine. The proofs confirm that output, if the property `grpc.python` names a Python
-/// with grpcio and grpcio-tools.
+/// simulator is tested on every machine. Further tests confirm that output, if the property `grpc.python` names a
+/// Python with grpcio and grpcio-tools.
 ///
 /// Run each new test program with the real grpcio, and store its output in the `.txt` file of the same name.
 class GrpcOracleIT {

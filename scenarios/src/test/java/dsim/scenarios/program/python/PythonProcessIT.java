@@ -112,6 +112,7 @@ class PythonProcessIT {
     }
 
     @Test
+    @Tag("proof")
     void dependsOnTheSeedAlone() throws IOException {
         lab.write("a.py", """
             import secrets, uuid
@@ -232,7 +233,7 @@ class PythonProcessIT {
         said.assertSays(0, "b: b'served'");
     }
 
-    @Tag("proof")
+    @Tag("release")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

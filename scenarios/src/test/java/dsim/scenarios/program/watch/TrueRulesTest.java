@@ -218,7 +218,7 @@ class TrueRulesTest {
     /// Counts the verdicts of 576 runs without a rule for `id`. They are wrong only if a winner never says that it
     /// leads.
     @Test
-    @Tag("proof")
+    @Tag("release")
     void fewVerdictsAreWrongWithoutARuleForTheId() throws IOException {
         List<String> wrong = new ArrayList<>();
         int vacuous = 0;

@@ -8,9 +8,8 @@ import dsim.algorithms.lab.Lab;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.testkit.Commands;
-import dsim.scenarios.testkit.LabScenarios;
 import dsim.scenarios.testkit.Shell;
-import dsim.testkit.Sample;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,13 +65,9 @@ class SavedOptionsLawTest {
         assertSameRun(whole, "run saved " + change);
     }
 
-    static List<String> sampleOfLabs() {
-        return Sample.BEFORE_RELEASE.every(3, LabScenarios.all());
-    }
-
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("sampleOfLabs")
+    @SampleOf(method = @MethodSource("dsim.scenarios.testkit.LabScenarios#all"))
     void holdsForChainsOfDeclaredInputs(String scenario) throws IOException {
         Lab lab = Labs.withScenario(scenario).orElseThrow();
         Random random = new Random(scenario.hashCode() + Long.getLong("seed", 0));

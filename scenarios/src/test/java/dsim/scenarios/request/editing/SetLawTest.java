@@ -18,6 +18,7 @@ import dsim.scenarios.yaml.ResolvedText;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.TreePath;
 import dsim.scenarios.yaml.YamlText;
+import dsim.testkit.SampleOf;
 import dsim.testkit.SeededTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -195,7 +196,7 @@ class SetLawTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9@1s+5s", "9@500ms", "3@500ms", "5@3s+1s"})
+    @SampleOf(csv = @CsvSource({"9@1s+5s", "9@500ms", "3@500ms", "5@3s+1s"}))
     @Tag("proof")
     void aSweepWithIdentifiersAndACrashPrintsTheCommandsOfItsRuns(String crash) throws IOException {
         String lab = "bully-coordinator-collapses";

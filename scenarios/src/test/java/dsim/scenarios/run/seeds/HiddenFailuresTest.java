@@ -1,6 +1,7 @@
 package dsim.scenarios.run.seeds;
 
 import dsim.scenarios.testkit.PythonLab;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +48,7 @@ class HiddenFailuresTest {
     /// dead one with seed 270, which the plan alone proves. The other storms stop leaders in the instant of their
     /// election, or while a follower lags behind.
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @SampleOf(csv = @CsvSource(delimiter = '|', textBlock = """
         3 | stubborn | sweep s.yaml --seeds 269..270                | 1
         3 | stubborn | hunt s.yaml --seeds 269..270 --no-variations | 1
         3 | stubborn | run s.yaml --seed 270                        | 5
@@ -55,7 +56,7 @@ class HiddenFailuresTest {
         3 | correct  | run s.yaml --seed 381                        | 5
         4 | correct  | run s.yaml --seed 55                         | 0
         4 | correct  | run s.yaml --seed 199                        | 5
-        """)
+        """))
     @Tag("proof")
     void aGuessedIdNeitherHidesNorInventsAFailure(int count, String kind, String command, int exitCode)
             throws IOException {

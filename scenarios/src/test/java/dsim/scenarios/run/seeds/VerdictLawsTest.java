@@ -19,6 +19,7 @@ import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.yaml.ResourceLoader;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -177,14 +178,14 @@ class VerdictLawsTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @SampleOf(csv = @CsvSource(delimiter = '|', textBlock = """
             # The last crash comes after the random faults, so that they do not even move its deadline.
                | false
                | true
             2  | false
             2  | true
             26 | false
-            """)
+            """))
     void aSeedThatMissesADeadlineWithoutRandomFaultsFailsWithThem(Integer earliestCrash, boolean isStorm)
             throws IOException, BrokenRecordException {
         int hiddenByFaults = 0;

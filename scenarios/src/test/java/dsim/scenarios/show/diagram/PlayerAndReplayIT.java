@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.testkit.Chromium;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -36,7 +37,13 @@ class PlayerAndReplayIT {
 
     /// In the second run, a crash lies exactly between two milliseconds.
     @ParameterizedTest
-    @ValueSource(strings = {"bully-leader-crash", "bully-leader-crash --nodes 3 --set faults=[] --crash p3@5062.5ms"})
+    @SampleOf(
+            values =
+                    @ValueSource(
+                            strings = {
+                                "bully-leader-crash",
+                                "bully-leader-crash --nodes 3 --set faults=[] --crash p3@5062.5ms"
+                            }))
     void aShownTimeLeadsToTheShownState(String run, @TempDir Path directory) throws IOException {
         Chromium.assumeInstalled();
         Shell shell = Shell.in(directory);

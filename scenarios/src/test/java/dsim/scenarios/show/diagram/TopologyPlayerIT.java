@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.testkit.Chromium;
 import dsim.scenarios.testkit.NodeFiles;
+import dsim.testkit.SampleOf;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,14 +47,14 @@ class TopologyPlayerIT {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @SampleOf(csv = @CsvSource(delimiter = '|', textBlock = """
         ring | 4 | 1210    | 0121    | n1-n2 n1-n4 n2-n3 n3-n4
         line | 4 | 0123    | 0000    | n1-n2 n2-n3 n3-n4
         line | 2 | 01      | 00      | n1-n2
         star | 5 | 11210   | 10121   | n1-n2 n1-n3 n1-n4 n1-n5
         tree | 7 | 3150246 | 0112222 | n1-n2 n1-n3 n2-n4 n2-n5 n3-n6 n3-n7
         grid | 6 | 012012  | 000111  | n1-n2 n1-n4 n2-n3 n2-n5 n3-n6 n4-n5 n5-n6
-        """)
+        """))
     void aShapeHasItsLayout(String shape, int nodes, String columns, String rows, String links) throws IOException {
         assertEquals(
                 List.of(columns, rows, links),
