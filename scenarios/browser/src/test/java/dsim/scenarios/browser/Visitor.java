@@ -106,7 +106,8 @@ final class Visitor implements AutoCloseable {
             List<String> words = new ArrayList<>(List.of(command.split(" ")));
             words.addAll(List.of("--html", page.toString()));
             Shell.Said said = Shell.in(directory).run(words.toArray(String[]::new));
-            Path output = Files.writeString(directory.resolve("output.txt"), said.err() + said.out());
+            byte[] printed = (said.err() + said.out()).getBytes(StandardCharsets.UTF_8);
+            Path output = Files.write(directory.resolve("output.txt"), printed);
             assertTrue(Files.exists(page), Files.readString(output));
         }
         return page;
